@@ -7,6 +7,7 @@ import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { checkoutDir } from '../../paths.ts'
 import { runTool, type RunnerOptions } from './child.ts'
+import { drawLabs, keyOfCommit, labIds } from './drawn-labs.ts'
 import {
   readGate,
   readLessons,
@@ -117,18 +118,19 @@ function lessons(): Stage {
 }
 
 /**
- * Runs every lab untouched, solved, and with one wrong attempt that the commit hash chooses; on a slow machine, as
- * many labs as there is time for.
+ * Runs a third of the labs untouched, solved, and with one wrong attempt; on a slow machine, as many of them as there is
+ * time for. The commit chooses the labs and the attempts. `halab verify` runs everything.
  */
 function gate(): Stage {
   return {
     name: 'gate',
     run: async (context) => {
+      const key = await keyOfCommit()
       // Labs mostly wait, so three at a time fill two cores.
-      const how = ['--sample', '--jobs', '3', '--json']
+      const how = ['--sample', key, '--jobs', '3', '--json']
       const run = (labs: readonly string[]) =>
         halab(['verify', ...labs, ...how, ...minutesLeft(context)], context)
-      const { exitCode, stdout } = await run([])
+      const { exitCode, stdout } = await run(drawLabs(await labIds(), key))
       const first = readGate(stdout)
       const wrong = wrongLabs(first ?? [])
       const again = wrong.length > 0 ? readGate((await run(wrong)).stdout) : null
