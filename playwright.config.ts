@@ -22,6 +22,7 @@ export default defineConfig({
     launchOptions: { executablePath, args },
     viewport: { width: 1440, height: 900 },
     reducedMotion: 'reduce',
-    trace: 'retain-on-failure',
+    // A trace copies the page after every step, which is slow. `npm test` tries a failed test again, and traces only that.
+    trace: 'on-first-retry',
   },
 })

@@ -10,6 +10,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import { chromium } from '@playwright/test'
+import config from '../playwright.config.ts'
 import { openFakeLab } from '../e2e/support/fake-lab.ts'
 import { checkoutDir } from '../src/paths.ts'
 import type { Evidence, Observation } from '../src/wire/evidence.ts'
@@ -54,9 +55,7 @@ const server = spawn(join(checkoutDir, 'halab'), ['serve', '--pool', '0'], {
   env: { ...process.env, HALAB_STATE: state, HALAB_RUNTIME: join(state, 'run') },
   stdio: 'ignore',
 })
-const executablePath = process.env['HALAB_CHROMIUM'] ?? '/usr/bin/chromium'
-const args = process.getuid?.() === 0 ? ['--no-sandbox'] : []
-const browser = await chromium.launch({ executablePath, args })
+const browser = await chromium.launch(config.use?.launchOptions ?? {})
 try {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 } })
   const link = (await linkOf(state)).replace('/#', '/start/welcome/#')

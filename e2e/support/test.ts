@@ -45,7 +45,13 @@ const RULES = ['wcag2a', 'wcag2aa', 'wcag21aa', 'wcag22aa']
 
 /** Checks that a page has no violation of WCAG 2.2 AA that a tool can detect. */
 export async function expectAccessible(page: Page) {
-  const { violations } = await new AxeBuilder({ page }).withTags(RULES).analyze()
+  // Outside its legacy mode, axe opens a second page to combine the results of frames. The course has no frames.
+  const axe = new AxeBuilder({ page }).setLegacyMode()
+  // Without `resultTypes`, axe would also describe every element that passes.
+  const { violations } = await axe
+    .options({ resultTypes: ['violations'] })
+    .withTags(RULES)
+    .analyze()
   const found = violations.map(({ id, nodes }) => ({
     id,
     nodes: nodes.map(({ html, failureSummary }) => `${html}\n${failureSummary ?? ''}`),

@@ -39,8 +39,16 @@ function program(...names: readonly string[]): readonly string[] {
   return names.flatMap((name) => PROGRAM_FOLDERS.map((folder) => join(folder, name)))
 }
 
-/** Any of these browsers can run the browser tests. */
-export const chromium = program('chromium', 'chromium-browser', 'google-chrome')
+/**
+ * Any of these browsers can run the browser tests. The first one is preferred: it has no window, and so it opens a page
+ * with much less work.
+ */
+export const chromium = program(
+  'chromium-headless-shell',
+  'chromium',
+  'chromium-browser',
+  'google-chrome',
+)
 
 export const systemPackages: readonly SystemPackage[] = [
   { name: 'bubblewrap', use: 'lab', files: [program('bwrap')] },
@@ -79,7 +87,7 @@ export const systemPackages: readonly SystemPackage[] = [
     files: [program('newuidmap'), program('newgidmap')],
     otherwise: 'shadow-utils',
   },
-  { name: 'chromium', use: 'test', files: [chromium], otherwise: 'chromium-browser' },
+  { name: 'chromium-headless-shell', use: 'test', files: [chromium], otherwise: 'chromium' },
   // The proxies with which the documentation puts a course on the internet.
   { name: 'nginx-light', use: 'test', files: [program('nginx')], otherwise: 'nginx' },
   { name: 'caddy', use: 'test', files: [program('caddy')] },
