@@ -136,21 +136,24 @@ test('a machine that stops by itself is recorded as off and can be powered on', 
   await expect.poll(readyNodes, POLL).toBe(5)
 })
 
+/** Returns the recorded starts and exits of kube-proxy on a node. */
+const livesOfKubeProxy = async (node: string) =>
+  (await evidence()).flatMap((line) =>
+    line.kind === 'process' && line.node === node && line.component === 'kube-proxy' ? line : [],
+  )
+
 test('a machine that root reboots starts again by itself', async () => {
+  // The node has just been powered on. Wait for its kube-proxy, because a reboot would otherwise interrupt its start.
+  await expect.poll(async () => (await livesOfKubeProxy('w-2')).at(-1)?.event, POLL).toBe('start')
+  const earlierLives = (await livesOfKubeProxy('w-2')).length
   const earlier = (await phasesOff('w-2')).length
   const back = Date.now()
   // The command may end with its machine, so its exit status means nothing.
   await halab(['exec', NAME, 'w-2', '--timeout', '60', '--', 'systemctl', 'reboot'])
   const phases = async () => (await phasesOff('w-2')).slice(earlier)
   await expect.poll(phases, POLL).toEqual(['begin', 'end'])
-  const last = (await evidence()).findLast(
-    (line) =>
-      line.kind === 'process' &&
-      line.event === 'exit' &&
-      line.node === 'w-2' &&
-      line.component === 'kube-proxy',
-  )
-  expect(last, 'ended by the reboot, not by hand').toMatchObject({ by: 'power' })
+  const next = (await livesOfKubeProxy('w-2'))[earlierLives]
+  expect(next, 'ended by the reboot, not by hand').toMatchObject({ event: 'exit', by: 'power' })
   await expect.poll(() => heard('w-2'), POLL).toBeGreaterThan(back)
   await expect.poll(readyNodes, POLL).toBe(5)
 })
