@@ -23,7 +23,16 @@ export const MAY_IMPORT = {
     'src/grading/answers/numbers.ts',
     'src/recording/index.ts',
   ],
+  // Lessons of such a course are read like halab's own, and their mistakes are reported like those of labs.
+  'src/course': [
+    'src/grading/labs',
+    'src/grading/author/index.ts',
+    'src/lessons/mdx.ts',
+    'src/site/newline-mark.ts',
+    'src/site/run-block.ts',
+  ],
   'src/server': [
+    'src/course/index.ts',
     'src/engines',
     'src/toolchain',
     'src/terminal',
@@ -34,6 +43,7 @@ export const MAY_IMPORT = {
   // The other end of what `src/server/class` does with learners' own machines.
   'src/join': ['src/server/own-seat.ts', 'src/server/relay.ts', 'src/toolchain', 'src/wire'],
   'src/cli': [
+    'src/course',
     'src/engines',
     'src/toolchain',
     'src/terminal',

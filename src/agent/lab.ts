@@ -2,6 +2,7 @@
 import { HalabError } from '../errors.ts'
 import { markClaimed } from '../engines/claimed.ts'
 import type { RunFile } from '../engines/runs.ts'
+import { COURSE_COPY } from '../engines/course-copy.ts'
 import { paths } from '../engines/namespaces/paths.ts'
 import type { Node } from '../engines/types.ts'
 import { isApart } from '../wire/map-cuts.ts'
@@ -89,7 +90,7 @@ export interface Lab {
  */
 export async function openLab(run: RunFile & { lab: string }, files: FilesMaker): Promise<Lab> {
   const clock = labClock(BigInt(run.beganNs))
-  const { spec, grader } = await loadLab(paths.app, run.lab)
+  const { spec, grader } = await loadLab(courseOf(run), run.lab)
   // Keep a copy of the golden snapshot for resets, because the cache may be emptied while the lab is running.
   await booterOf(run.engine).keep(run.goldenKey)
   const log = openEvidenceLog(`${paths.archive}/evidence.jsonl`, clock)
@@ -112,6 +113,10 @@ export async function openLab(run: RunFile & { lab: string }, files: FilesMaker)
   lab.begin()
   return lab
 }
+
+/** The folder with the labs and graders of a run, as the agent sees it. */
+const courseOf = ({ course }: RunFile): string =>
+  course === undefined ? paths.app : `${paths.run}/${COURSE_COPY}`
 
 interface Parts {
   readonly run: RunFile & { lab: string }
@@ -270,7 +275,7 @@ class RunningLab implements Lab {
         writes: this.spec.recorder?.writes ?? 'on',
         isExplained: (a, b) => isApart(this.map(), a, b),
       })
-      const labFolder = `${paths.app}/labs/${this.spec.id}`
+      const labFolder = `${courseOf(this.run)}/labs/${this.spec.id}`
       const addons = installAddons({
         booted,
         addons: this.spec.addons ?? [],

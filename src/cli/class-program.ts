@@ -7,6 +7,7 @@ import { type AddCommand, adderTo, type End, HELP_COMMAND } from './add-command.
 import { positiveNumber, wholeNumber } from './arguments.ts'
 import { endTime, rosterColumns, seatNumbers } from './class-arguments.ts'
 import type { OpenOptions } from './commands/class/open.ts'
+import { courseOption } from './course-option.ts'
 import {
   CLASS_HELP,
   CLASS_LABS_HELP,
@@ -65,6 +66,7 @@ function addOpening(add: AddCommand, io: Io, end: End): void {
       '--shared-user',
       'open it even if the labs of all learners would run under the same user',
     )
+    .addOption(courseOption('open it only if the server serves the course in this folder'))
     .addHelpText('after', CLASS_OPEN_HELP)
     .action(async (title: string, options: Omit<OpenOptions, 'title'>) => {
       const { openClass } = await import('./commands/class/open.ts')

@@ -11,6 +11,9 @@ import { type Io, note, paint, printJson } from './io.ts'
 const USAGE_CODES: ReadonlySet<string> = new Set([
   'usage',
   'name-taken',
+  'lab-exists',
+  'other-course',
+  'course-too-large',
   'not-a-question',
   'not-a-terminal',
   'lab-broken',

@@ -83,6 +83,13 @@ export const STRICT_HELP = `
 Mistakes in the files of labs are printed on stderr with their file and line, but the exit status is still 0.
 With --strict it is 1 when a lab is broken, or has a warning such as a hint that is never shown.`
 
+export const NEW_LAB_HELP = `
+Writes a lab, its grader, a solution, three wrong attempts and a lesson, which work as they are. It never
+replaces a file. docs/own-course.md explains the next steps.
+Examples:
+  halab new lab my-lab --course my-course    create the course my-course with its first lab
+  halab serve --course my-course             open it in a browser`
+
 const AUTHORS = 'For authors of labs and lessons:'
 const CLASS_TIME = 'During the class:'
 const CLASS_DATA = 'People and results:'
@@ -99,6 +106,7 @@ export const GROUPS: Readonly<Record<string, string>> = {
   ...{ 'class forget': CLASS_DATA, 'class labs start': 'Labs:' },
   ...{ runs: 'Recorded runs:', record: 'Recorded runs:' },
   ...{ doctor: 'This machine:', toolchain: 'This machine:' },
+  ...{ new: AUTHORS, 'new lab': 'Commands:' },
   ...{ verify: AUTHORS, lessons: AUTHORS, recordings: AUTHORS, test: AUTHORS },
 }
 
@@ -112,6 +120,7 @@ export const ARGUMENTS: Readonly<Record<string, string>> = {
   address: 'address of the class’s server, or the link to join that the instructor shows',
   code: 'code of the class, or your return code; not needed if the address is the link to join',
   lab: 'id of a lab; `halab labs` lists them',
+  'new lab id': 'id of the new lab: lower-case letters, digits and dashes',
   labs: 'ids of labs; by default all',
   lessons: 'lessons (etcd/quorum), modules (etcd) or labs; by default all',
   names: 'recordings, by the names in content/recordings; by default all',

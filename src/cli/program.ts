@@ -15,6 +15,7 @@ import {
 } from './add-command.ts'
 import { portNumber, positiveNumber, seconds, wholeNumber } from './arguments.ts'
 import { addClassCommands } from './class-program.ts'
+import { courseOption, type ForCourse } from './course-option.ts'
 import { EVIDENCE_KINDS } from './evidence-kinds.ts'
 import { EXIT } from './exit.ts'
 import { reportFailure } from './failure.ts'
@@ -31,6 +32,7 @@ import {
   STRICT_HELP,
 } from './help.ts'
 import type { Io } from './io.ts'
+import { addNewCommands } from './new-program.ts'
 import { stopSignals } from './stop-signals.ts'
 
 /** Runs one command line; resolves with its exit status. Throws HalabError. */
@@ -91,6 +93,7 @@ function createProgram(argv: readonly string[], io: Io, end: End): Command {
   addLabCommands(command, io, end, withRun)
   addTaskCommands(command, io, withRun)
   addClassCommands(command, io, end)
+  addNewCommands(command, io, end)
   addMachineCommands(command, io, end)
   return program
 }
@@ -127,6 +130,7 @@ function addMachineCommands(command: AddCommand, io: Io, end: End): void {
     .option('--host <host>', 'address to listen on; by default this machine only')
     .option('--port <port>', 'port to listen on; by default 4321, or the next free one', portNumber)
     .option('--pool <n>', 'how many labs to boot in advance', wholeNumber)
+    .addOption(courseOption())
     .addHelpText('after', POOL_HELP)
     .action(async (options: ServeWords) => {
       const { serve } = await import('./commands/serve.ts')
@@ -141,6 +145,7 @@ function addMachineCommands(command: AddCommand, io: Io, end: End): void {
     .option('--identifier <word>', 'your e-mail address, number or login, if the class has a list')
     .option('--port <port>', 'port to listen on; by default 4321, or the next free one', portNumber)
     .option('--pool <n>', 'how many labs to boot in advance', wholeNumber)
+    .addOption(courseOption('your copy of the class’s course, if it is not halab’s'))
     .addHelpText('after', JOIN_HELP)
     .action(async (address: string, code: string | undefined, options: JoinWords) => {
       const { join } = await import('./commands/join.ts')
@@ -152,6 +157,7 @@ function addMachineCommands(command: AddCommand, io: Io, end: End): void {
     'check that solutions pass, and that untouched labs and wrong attempts fail',
   )
     .addOption(engineOption())
+    .addOption(courseOption())
     .option(
       '--repeat <n>',
       'run solutions and wrong attempts this many times, and list flaky ones',
@@ -178,6 +184,7 @@ function addMachineCommands(command: AddCommand, io: Io, end: End): void {
     })
   command('lessons [lessons...]', 'run every command of the lessons in their labs')
     .addOption(engineOption())
+    .addOption(courseOption())
     .option('--seed <n>', 'seed for the random choices of a lab', wholeNumber)
     .option('--minutes <n>', 'start no lesson after this many minutes', positiveNumber)
     .action(async (only: string[], options: LessonsWords) => {
@@ -205,12 +212,14 @@ function addLabCommands(command: AddCommand, io: Io, end: End, withRun: WithRun)
   command('labs', 'list the labs, and mistakes in their files')
     .addHelpText('after', STRICT_HELP)
     .option('--strict', 'exit 1 when a lab is broken or has a warning')
-    .action(async (options: { strict?: boolean }) => {
+    .addOption(courseOption())
+    .action(async ({ course, ...options }: { strict?: boolean } & ForCourse) => {
       const { labs } = await import('./commands/labs.ts')
-      end(await labs(options, io))
+      end(await labs({ ...options, root: course }, io))
     })
   command('up <lab>', 'start a lab, wait until it is ready, and print its name')
     .addOption(engineOption())
+    .addOption(courseOption())
     .option('--name <name>', 'name of the running lab; by default LAB-xxxx')
     .option('--seed <n>', 'seed for the random choices of a lab', wholeNumber)
     .addOption(
@@ -279,7 +288,8 @@ function addLabCommands(command: AddCommand, io: Io, end: End, withRun: WithRun)
       'file to write, compressed when it ends with .gz; by default standard output',
     )
     .option('--title <words>', 'title of the recording')
-    .action(async (name: string, options: { out?: string; title?: string }) => {
+    .addOption(courseOption('the course of the run’s lab, if it is not halab’s'))
+    .action(async (name: string, options: { out?: string; title?: string } & ForCourse) => {
       const { record } = await import('./commands/record.ts')
       end(await record({ name, ...options }, io))
     })
@@ -311,7 +321,7 @@ function addLabCommands(command: AddCommand, io: Io, end: End, withRun: WithRun)
     })
 }
 
-interface VerifyWords {
+interface VerifyWords extends ForCourse {
   readonly engine: EngineName
   readonly repeat?: number
   readonly jobs?: number
@@ -322,23 +332,23 @@ interface VerifyWords {
   readonly resume?: boolean
   readonly fresh?: boolean
 }
-interface LessonsWords {
+interface LessonsWords extends ForCourse {
   readonly engine: EngineName
   readonly seed?: number
   readonly minutes?: number
 }
-interface ServeWords {
+interface ServeWords extends ForCourse {
   readonly pool?: number
   readonly host?: string
   readonly port?: number
 }
-interface JoinWords {
+interface JoinWords extends ForCourse {
   readonly name?: string
   readonly identifier?: string
   readonly port?: number
   readonly pool?: number
 }
-interface UpWords {
+interface UpWords extends ForCourse {
   readonly engine: EngineName
   readonly name?: string
   readonly seed?: number

@@ -4,6 +4,7 @@
  */
 import { goldenKey } from '../cluster/golden-key.ts'
 import { HalabError } from '../errors.ts'
+import { checkoutDir } from '../paths.ts'
 import { resolveSets } from '../toolchain/index.ts'
 import type { ProgramSet } from '../wire/addons.ts'
 import type { AgentClient } from '../wire/agent-client.ts'
@@ -17,6 +18,8 @@ import { startAgent } from './start-agent.ts'
 
 export interface LaunchRequest {
   readonly lab: string
+  /** Absolute path of the lab's course. If absent, the lab is one of halab's own course. */
+  readonly course?: string
   /** Programs that this lab needs in addition to those of every lab; missing ones are installed now. */
   readonly programs: readonly ProgramSet[]
   readonly engine?: EngineName
@@ -54,11 +57,13 @@ export async function launchRun(
   // Prepare the golden snapshot and the compile cache only for this engine, because a kind cluster uses neither of
   // them.
   if (engine === 'namespaces') await prepareLabs(request, signal)
+  const { course = checkoutDir } = request
   const name = request.name ?? freshName(request.lab)
   return startAgent(
     {
       name,
       lab: request.lab,
+      ...(course !== checkoutDir && { course }),
       engine,
       seed: request.seed ?? Math.floor(Math.random() * 2 ** 31),
       // In the evidence, `ms` 0 is the time when the user requested the lab, even if the preparation took long.

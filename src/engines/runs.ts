@@ -21,6 +21,8 @@ export interface RunFile {
   readonly name: string
   /** Id of the lab. Absent if the agent only prepares files that other labs need. */
   readonly lab?: string
+  /** Folder of the lab's course on the machine, unless it is halab's own. The agent reads a copy in the run's folder. */
+  readonly course?: string
   readonly prepares?: readonly Preparation[]
   readonly engine: RunSummary['engine']
   readonly seed: number

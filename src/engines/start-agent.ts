@@ -7,6 +7,7 @@ import { HalabError } from '../errors.ts'
 import { poll } from '../polling.ts'
 import { binDir, setFolders } from '../toolchain/index.ts'
 import { agentClient, type AgentClient } from '../wire/agent-client.ts'
+import { copyCourse } from './course-copy.ts'
 import { launchOnHost } from './kind/launch.ts'
 import { removeLab } from './kind/reap.ts'
 import { removeGroup } from './namespaces/control-group.ts'
@@ -50,6 +51,7 @@ export async function startAgent(run: RunFile, signal?: AbortSignal): Promise<Ag
   let watcher: number | undefined
   try {
     await writeFile(join(folder, 'run.json'), JSON.stringify(run), { mode: 0o600 })
+    if (run.course !== undefined) await copyCourse(run.course, folder)
     const [golden, compiled] = [goldenDir(), await compiledDir()]
     for (const shared of [golden, compiled]) {
       await mkdir(shared, { recursive: true })

@@ -1,4 +1,5 @@
 /** Reads the lessons as their authors wrote them: the commands, predictions and questions for the reader. */
+import { existsSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { parse as parseYaml } from 'yaml'
@@ -9,7 +10,7 @@ import type { LessonBlock } from './lesson-block.ts'
 export interface Lesson {
   /** The path in the page's address, e.g. `etcd/quorum`. */
   readonly id: string
-  /** Path of the lesson's file, relative to the checkout. */
+  /** Path of the lesson's file, relative to the course. */
   readonly file: string
   readonly title: string
   readonly module: string
@@ -28,11 +29,15 @@ interface FrontMatter {
   readonly sidebar?: { readonly order?: number }
 }
 
-/** All lessons, sorted by path. Throws with file and line if one cannot be read. */
-export async function readCourse(root: string): Promise<readonly Lesson[]> {
-  const names = await readdir(join(root, 'content'), { recursive: true })
-  const files = names.filter((name) => /\.mdx?$/.test(name)).sort()
-  return Promise.all(files.map((name) => readLesson(root, join('content', name))))
+/** All lessons except the files in `without`, sorted by path. Throws with file and line if one cannot be read. */
+export async function readCourse(root: string, without: readonly string[] = []): Promise<readonly Lesson[]> {
+  const content = join(root, 'content')
+  const names = existsSync(content) ? await readdir(content, { recursive: true }) : []
+  const files = names
+    .filter((name) => /\.mdx?$/.test(name) && !/(^|\/)\./.test(name))
+    .map((name) => join('content', name))
+    .filter((file) => !without.includes(file))
+  return Promise.all(files.sort().map((file) => readLesson(root, file)))
 }
 
 async function readLesson(root: string, file: string): Promise<Lesson> {

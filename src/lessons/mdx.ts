@@ -1,8 +1,8 @@
 /** Extracts the front matter, blocks and components of a lesson's MDX, with the parser that builds the site. */
 import { runInNewContext } from 'node:vm'
-import { ExpressiveCodeBlock } from '@astrojs/starlight/expressive-code'
+import { ExpressiveCodeBlock } from '@expressive-code/core'
 import { type MdxJsxFlowElement, type MdxJsxTextElement, mdxToMdast } from 'satteri'
-import { runBlockOf } from '../site/run-block.ts'
+import { type RunBlock, runBlockOf } from '../site/run-block.ts'
 import type { LessonBlock } from './lesson-block.ts'
 
 /** A component in the text, e.g. `<Task id="…">`. */
@@ -47,16 +47,15 @@ export function mdxParts(source: string, file: string): MdxParts {
   const elements: MdxElement[] = []
   const visit = (node: TreeNode): void => {
     const line = node.position?.start.line ?? 0
+    const add = (read: () => RunBlock | null): void => {
+      const block = at(file, line, read)
+      if (block) blocks.push({ ...block, line })
+    }
     if (node.type === 'yaml') frontMatter = node.value ?? ''
     else if (node.type === 'code')
-      at(file, line, () => {
-        refuseLostBackslash(source.split('\n')[line - 1] ?? '')
-        add(blocks, line, node.value ?? '', node.meta ?? '')
-      })
-    else if (node.type === 'mdxFlowExpression') {
-      const { meta, code } = UNSHOWN.exec(node.value ?? '')?.groups ?? {}
-      if (meta !== undefined) at(file, line, () => add(blocks, line, code ?? '', meta))
-    } else if (node.type === 'mdxJsxFlowElement' || node.type === 'mdxJsxTextElement')
+      add(() => fencedBlock(source.split('\n')[line - 1] ?? '', node.value ?? '', node.meta ?? ''))
+    else if (node.type === 'mdxFlowExpression') add(() => unshownBlock(node.value ?? ''))
+    else if (node.type === 'mdxJsxFlowElement' || node.type === 'mdxJsxTextElement')
       at(file, line, () =>
         elements.push(elementOf(node as MdxJsxFlowElement | MdxJsxTextElement, line)),
       )
@@ -66,17 +65,29 @@ export function mdxParts(source: string, file: string): MdxParts {
   return { frontMatter, blocks, elements }
 }
 
-function add(blocks: LessonBlock[], line: number, code: string, meta: string): void {
+/** Reads a fenced block; null if it is only shown. `fence` is its first line. Throws if a word there is wrong. */
+export function fencedBlock(fence: string, code: string, meta: string): RunBlock | null {
+  refuseLostBackslash(fence)
+  return blockOf(code, meta)
+}
+
+/** Reads the step in a comment; null for other expressions. Throws if one of its words is wrong. */
+export function unshownBlock(expression: string): RunBlock | null {
+  const { meta, code = '' } = UNSHOWN.exec(expression)?.groups ?? {}
+  return meta === undefined ? null : blockOf(code, meta)
+}
+
+function blockOf(code: string, meta: string): RunBlock | null {
   const { metaOptions } = new ExpressiveCodeBlock({ code, language: 'bash', meta })
   const [mistake] = metaOptions.errors ?? []
   if (mistake !== undefined) throw new Error(mistake)
   const block = runBlockOf(code, metaOptions)
-  if (!block) return
+  if (!block) return null
   const stray = metaOptions.list().find(({ key }) => key !== undefined && !FENCE_WORDS.has(key))
   const mute = metaOptions.list(['expect', 'until', 'exit', 'timeout'], 'boolean')[0]
   if (mute) throw new Error(`${mute.key ?? ''}= has no value`)
   if (stray) throw new Error(`"${stray.raw.trim()}" is not allowed on a block that is run`)
-  blocks.push({ ...block, line })
+  return block
 }
 
 /**
@@ -89,13 +100,18 @@ function refuseLostBackslash(fence: string): void {
   throw new Error(`Markdown drops the backslash of ${lost} here: write [${lost[1] ?? ''}]`)
 }
 
-function elementOf({ name, attributes }: MdxJsxFlowElement | MdxJsxTextElement, line: number) {
+function elementOf(node: MdxJsxFlowElement | MdxJsxTextElement, line: number): MdxElement {
+  return { name: node.name ?? '', line, attributes: attributesOf(node) }
+}
+
+/** The attributes of a component by name. Throws if a value is not a literal. */
+export function attributesOf({ attributes }: Pick<MdxJsxFlowElement, 'attributes'>): MdxElement['attributes'] {
   const values = attributes.flatMap((each) => {
     if (each.type !== 'mdxJsxAttribute') return []
     const { value } = each
     return [[each.name, typeof value === 'object' && value ? evaluate(value.value) : value]]
   })
-  return { name: name ?? '', line, attributes: Object.fromEntries(values) as object } as MdxElement
+  return Object.fromEntries(values) as MdxElement['attributes']
 }
 
 /**

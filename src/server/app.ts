@@ -2,6 +2,7 @@
 import Fastify, { LogController, type FastifyInstance, type FastifyRequest } from 'fastify'
 import type { RequestListener, Server } from 'node:http'
 import type { Logger } from 'pino'
+import type { CoursePages } from '../course/index.ts'
 import { isHalabError } from '../errors.ts'
 import type { Headers } from './content-policy.ts'
 import type { ServerContext } from './context.ts'
@@ -39,6 +40,8 @@ declare module 'fastify' {
 export interface AppOptions {
   readonly context: ServerContext
   readonly dist: string
+  /** The pages of a course of one's own, which replace those in `dist`. */
+  readonly pages: CoursePages | undefined
   readonly headers: Headers
   readonly log: Logger
   /** The HTTP servers, which are already listening. All of them receive the same requests. */
@@ -50,7 +53,7 @@ export interface AppOptions {
 }
 
 export async function createApp(options: AppOptions): Promise<FastifyInstance> {
-  const { context, dist, headers, log, servers, answerBy, onRoute } = options
+  const { context, dist, pages, headers, log, servers, answerBy, onRoute } = options
   let receive: RequestListener | undefined
   const app = Fastify({
     loggerInstance: log,
@@ -122,7 +125,7 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
     const { registry } = context.metrics
     return reply.type(registry.contentType).send(await registry.metrics())
   })
-  await lessonRoutes(app, dist)
+  await lessonRoutes(app, dist, pages)
   await app.ready()
   // Requests are answered only from now on. Before `ready`, the routes have no hooks, and therefore no guard.
   if (receive) answerBy(receive)

@@ -10,6 +10,7 @@ import { exposure } from './addresses.ts'
 import { createApp } from './app.ts'
 import { responseHeaders } from './content-policy.ts'
 import type { ServerContext } from './context.ts'
+import { pagesOf } from './lessons.ts'
 import { SERVER_LIMITS } from './limits.ts'
 import { listen } from './listen.ts'
 import { createMetrics } from './metrics.ts'
@@ -50,6 +51,8 @@ export interface ServerOptions {
   readonly dist?: string
   /** Folder that contains `labs`. Default: the checkout. */
   readonly root?: string
+  /** Folder of a course to serve instead of halab's: its lessons, and its labs unless `root` is set. */
+  readonly course?: string
   /** Folder for the server's state. Default: $HALAB_STATE. */
   readonly state?: string
   readonly log?: Logger
@@ -87,7 +90,8 @@ export async function poolSizeHere(): Promise<number> {
  * `insecure-host`.
  */
 export async function startServer(options: ServerOptions = {}): Promise<RunningServer> {
-  const { host, root = checkoutDir, state = stateDir() } = options
+  const { host, root = options.course ?? checkoutDir, state = stateDir() } = options
+  const folder = options.course === checkoutDir ? undefined : options.course
   const dist = options.dist ?? join(checkoutDir, 'dist')
   const log = options.log ?? pino({ level: 'warn' }, errorOutput)
   const { hosts, addresses, addressOf, secure } = exposure(
@@ -101,6 +105,8 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
     options.runs ??
     runsOfMachine({ root, shared: secure, closing: closing.signal, source, hasClass })
   const headers = await responseHeaders(dist)
+  const pages = folder === undefined ? undefined : await pagesOf(folder, dist)
+  const course = await readCourse(dist, pages)
   const ownOnly = ownPeers(() =>
     log.warn(
       'A connection of another user of this machine was refused, because only you may use this course.',
@@ -120,7 +126,7 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
     options.onNextLink?.(urlWith(next))
   })
   const ownerKey = createOwnerKey()
-  const entrance = { port, address: localAddress(servers[0]), key: ownerKey.secret }
+  const entrance = { port, address: localAddress(servers[0]), key: ownerKey.secret, course: folder }
   let unannounced: NodeJS.Timeout | undefined
   /**
    * Writes the new link to `server.json`. If the disk is full, the link is still printed, and the file is written as
@@ -140,7 +146,6 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
   const sockets = createSockets((kind, change) => metrics.sockets.inc({ kind }, change))
   const progressOf = (person: string): ProgressBook => createProgressBook(store, person)
   const known = reader(progressOf(OWNER.id), warn)
-  const course = await readCourse(dist)
   const sessions = createSessions(store, cookie.name, (error) => warn(error, 'session not kept'))
   const labOwners = createLabOwners(store, runs, (error) => warn(error, 'owners of labs not read'))
   const classParts = createClassParts({
@@ -192,7 +197,7 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
   try {
     const rules = new Map<string, Access | undefined>(socketRules)
     const onRoute = rules.set.bind(rules)
-    const app = await createApp({ context, dist, headers, log, servers, answerBy, onRoute })
+    const app = await createApp({ context, dist, pages, headers, log, servers, answerBy, onRoute })
     const upgrade = createUpgrade(context)
     for (const server of servers)
       server.on('upgrade', (request, stream, head) => void upgrade(request, stream, head))

@@ -1,17 +1,26 @@
-/** Serves the built course as static files. */
+/** Serves the built course as static files, or the pages of a course of one's own with the built scripts and styles. */
 import fastifyStatic from '@fastify/static'
 import type { FastifyInstance } from 'fastify'
 import { readFile } from 'node:fs/promises'
-import { join } from 'node:path'
+import { extname, join } from 'node:path'
+import type { CoursePages } from '../course/index.ts'
 
 const YEAR_SECONDS = 31_536_000
 
-export async function lessonRoutes(app: FastifyInstance, dist: string): Promise<void> {
+/** The pages of the course in `folder`. Their code is loaded only now, because halab's own course does not need it. */
+export async function pagesOf(folder: string, dist: string): Promise<CoursePages> {
+  return (await import('../course/index.ts')).coursePages(folder, dist)
+}
+
+export async function lessonRoutes(app: FastifyInstance, dist: string, pages?: CoursePages): Promise<void> {
+  if (pages) answerWith(pages, app)
   await app.register(fastifyStatic, {
     root: dist,
     dotfiles: 'ignore',
     redirect: true,
     cacheControl: false,
+    // The built pages list halab's lessons, so another course gets only the other files.
+    ...(pages && { allowedPath: (path: string) => !['', '.html'].includes(extname(path)) }),
     setHeaders(reply, path) {
       // Browsers may cache the files in Astro's own folder for a year, because their names contain a hash of the
       // content. They must check all other files for changes each time.
@@ -23,12 +32,24 @@ export async function lessonRoutes(app: FastifyInstance, dist: string): Promise<
     },
   })
   const notFound = await readFile(join(dist, '404.html'), 'utf8').catch(() => 'Not found')
-  app.setNotFoundHandler((request, reply) => {
+  app.setNotFoundHandler(async (request, reply) => {
     reply.code(404).header('cache-control', 'no-store')
-    if (isPage(request.raw.url ?? '', request.method)) return reply.type('text/html').send(notFound)
+    if (isPage(request.raw.url ?? '', request.method)) return reply.type('text/html').send((await pages?.notFound()) ?? notFound)
     return reply.send({
       error: { code: 'unknown-path', message: 'There is nothing at this address' },
     })
+  })
+}
+
+/** Answers the requests for pages before the route of the static files gets them. */
+function answerWith(pages: CoursePages, app: FastifyInstance): void {
+  app.addHook('preHandler', async (request, reply) => {
+    if (request.routeOptions.url !== '/*' && request.routeOptions.url !== '/') return
+    const [path = ''] = request.url.split('?')
+    const page = await pages.at(path)
+    if (page) return reply.header('cache-control', 'no-cache').type(`${page.type}; charset=utf-8`).send(page.text)
+    if (await pages.at(`${path}/`)) return reply.redirect(request.url.replace(path, `${path}/`), 301)
+    return undefined
   })
 }
 

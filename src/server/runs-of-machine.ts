@@ -48,7 +48,7 @@ export function runsOfMachine({ root, shared, closing, source, hasClass }: RunsO
         await resolve(programs, { signal: closing })
         await prepareLabs({ programs }, closing)
       }
-      return launchRun({ ...request, programs, inClass: hasClass() }, signal)
+      return launchRun({ ...request, course: root, programs, inClass: hasClass() }, signal)
     },
     list: async (only) =>
       (await listRuns(only)).filter(({ engine }) => !shared || engine !== 'kind'),

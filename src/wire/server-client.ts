@@ -19,10 +19,14 @@ export interface ServerFile {
   readonly address: string
   /** Makes a request the owner's: `Authorization: Bearer KEY`. Valid until the server ends. */
   readonly key: string
+  /** Absolute path of the course's folder, unless the server serves halab's own course. */
+  readonly course?: string
 }
 
 /** All methods throw the server's error, or `server-gone` if it does not answer. */
 export interface ServerClient {
+  /** Absolute path of the course's folder, unless the server serves halab's own course. */
+  readonly course?: string
   get<T>(path: string): Promise<T>
   post<T>(path: string, body?: unknown): Promise<T>
   /** The answer as it is, to be saved as a file. */
@@ -48,6 +52,7 @@ export async function connectServer(state = stateDir()): Promise<ServerClient> {
     return answer
   }
   return {
+    course: file.course,
     get: async <T>(path: string) => parsed(await call('GET', path)) as T,
     post: async <T>(path: string, body: unknown = {}) =>
       parsed(await call('POST', path, body)) as T,

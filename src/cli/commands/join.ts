@@ -3,12 +3,13 @@ import { HalabError, isHalabError } from '../../errors.ts'
 import { openSeat, readAddress, type OpenSeat, type SeatNews } from '../../join/index.ts'
 import { stateDir } from '../../paths.ts'
 import { ensureSystemPackages, progressPrinter } from '../../toolchain/index.ts'
+import type { ForCourse } from '../course-option.ts'
 import { type Io, note, paint } from '../io.ts'
 import { labsHere } from '../labs-here.ts'
 import { oneLine } from './class/words.ts'
 import { serve } from './serve.ts'
 
-export interface JoinOptions {
+export interface JoinOptions extends ForCourse {
   readonly address: string
   readonly code?: string | undefined
   readonly name?: string
@@ -38,11 +39,12 @@ export async function join(options: JoinOptions, io: Io, signal: AbortSignal): P
   signal.throwIfAborted()
   greet(open, io)
   if (some) note(io, some)
-  const { port, pool } = options
+  const { port, pool, course } = options
   return serve(
     {
       ...(port !== undefined && { port }),
       ...(pool !== undefined && { pool }),
+      ...(course !== undefined && { course }),
       ownSeat: open.seat,
     },
     io,

@@ -3,7 +3,7 @@ import { checkoutDir } from '../../paths.ts'
 import type { LabSummary } from '../../wire/lab.ts'
 import { EXIT } from '../exit.ts'
 import { type Io, paint, print, printJson } from '../io.ts'
-import { showAdvice, showMistake } from '../show-mistake.ts'
+import { showAllMistakes } from '../show-mistake.ts'
 import { table } from '../table.ts'
 
 export interface LabsOptions {
@@ -17,16 +17,12 @@ export async function labs(
   { strict = false, root = checkoutDir }: LabsOptions,
   io: Io,
 ): Promise<number> {
-  const { labs: loaded, broken } = await loadLabs(root)
-  const summaries = loaded.map(({ spec }) => labSummary(spec))
+  const all = await loadLabs(root)
+  const summaries = all.labs.map(({ spec }) => labSummary(spec))
   if (io.json) printJson(io, summaries)
   else print(io, table([heading(io), ...summaries.map((lab) => row(lab))]))
-  for (const lab of broken)
-    for (const mistake of [lab, ...lab.others]) showMistake(lab.code, mistake, io)
-  const { advice, lessonAdvice } = await import('../../grading/author/index.ts')
-  const found = [...(await advice(root, loaded)), ...(await lessonAdvice(root))]
-  for (const each of found) showAdvice(each, io)
-  return strict && broken.length + found.length > 0 ? EXIT.no : EXIT.done
+  const mistakes = await showAllMistakes(root, io, all)
+  return strict && mistakes > 0 ? EXIT.no : EXIT.done
 }
 
 function heading(io: Io): string[] {

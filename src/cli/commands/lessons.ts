@@ -2,8 +2,9 @@ import { duration } from '../../duration.ts'
 import { endRun, launchRun } from '../../engines/launch.ts'
 import { HalabError } from '../../errors.ts'
 import { gateRun } from '../../grading/gate/index.ts'
-import { type Advice, lessonAdvice } from '../../grading/author/index.ts'
+import type { Advice } from '../../grading/author/index.ts'
 import { loadLabs, mistakeText, requireEngine } from '../../grading/labs/load.ts'
+import type { LoadedLab } from '../../grading/labs/loaded-lab.ts'
 import {
   type BlockRow,
   type Lesson,
@@ -15,12 +16,14 @@ import {
 } from '../../lessons/index.ts'
 import { checkoutDir } from '../../paths.ts'
 import type { EngineName } from '../../wire/lab.ts'
+import type { ForCourse } from '../course-option.ts'
 import { EXIT } from '../exit.ts'
 import { type Io, note, paint, printJson } from '../io.ts'
 import { programsOfLabs } from '../lab-programs.ts'
+import { lessonMistakes } from '../lesson-mistakes.ts'
 import { prepare } from '../prepare.ts'
 
-export interface LessonsOptions {
+export interface LessonsOptions extends ForCourse {
   /**
    * Ids of lessons (`etcd/quorum`), modules (`etcd`) or labs whose lessons are run. If the list is empty, all lessons
    * are run.
@@ -41,18 +44,23 @@ export interface LessonsOptions {
  * that is written beside it.
  */
 export async function lessons(
-  { only, engine, seed = LESSON_SEED, minutes }: LessonsOptions,
+  { only, engine, seed = LESSON_SEED, minutes, course: root = checkoutDir }: LessonsOptions,
   io: Io,
   signal: AbortSignal,
 ): Promise<number> {
-  const mistakes = await lessonAdvice(checkoutDir)
-  // A mistake with an empty `path` means that the front matter of a lesson cannot be read.
-  mustBeFine(mistakes.find(({ path }) => path === ''))
-  const course = choose(await readCourse(checkoutDir), only)
+  const all = await loadLabs(root)
+  const mistakes = await lessonMistakes(root, all)
+  // A mistake with an empty `path` means that a lesson cannot be read. Other lessons can still be run by their names.
+  const unreadable = mistakes.filter(({ path }) => path === '')
+  const readable = await readCourse(root, unreadable.map(({ file }) => file))
+  const isFound = (word: string) => readable.some((lesson) => isMeant(lesson, word))
+  if (only.length === 0 || !only.every(isFound)) mustBeFine(unreadable[0])
+  mustBeFine(unreadable.find(({ file }) => only.some((word) => file.startsWith(`content/${word}/`))))
+  const course = choose(readable, only)
   mustBeFine(mistakes.find((each) => course.some(({ file }) => file === each.file)))
-  const chosen = await onEngine(course, engine, only.length > 0)
+  const chosen = onEngine(course, all.labs, engine, only.length > 0)
   const labs = new Set(chosen.flatMap(({ lab }) => lab ?? []))
-  await prepare('lab', { signal, engine, programs: await programsOfLabs([...labs]) })
+  await prepare('lab', { signal, engine, programs: await programsOfLabs([...labs], root) })
   // With --json, the reports go to stderr, because stdout holds only the JSON.
   const out = io.json ? io.stderr : io.stdout
   const began = performance.now()
@@ -61,7 +69,8 @@ export async function lessons(
   let launching: Promise<unknown> = Promise.resolve()
   const launch = (lab: string) => {
     const launched = launching.then(async () => {
-      return launchRun({ lab, engine, seed, programs: await programsOfLabs([lab]) }, signal)
+      const programs = await programsOfLabs([lab], root)
+      return launchRun({ lab, course: root, engine, seed, programs }, signal)
     })
     launching = launched.catch(() => undefined)
     return launched
@@ -102,12 +111,12 @@ function choose(course: readonly Lesson[], only: readonly string[]): readonly Le
   return course.filter((lesson) => only.length === 0 || only.some((word) => isMeant(lesson, word)))
 }
 
-async function onEngine(
+function onEngine(
   course: readonly Lesson[],
+  labs: readonly LoadedLab[],
   engine: EngineName,
   named: boolean,
-): Promise<readonly Lesson[]> {
-  const { labs } = await loadLabs(checkoutDir)
+): readonly Lesson[] {
   return course.filter(({ lab }) => {
     const spec = labs.find((each) => each.spec.id === lab)?.spec
     // A lesson whose lab is missing or broken is not left out. It reports the problem when it is run.

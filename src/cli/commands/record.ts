@@ -5,11 +5,12 @@ import { connectRun } from '../../engines/runs.ts'
 import { checkoutDir } from '../../paths.ts'
 import { headOf, openRun } from '../../recording/archives.ts'
 import { type Recording, formatRecording, headLine, parseRecording } from '../../recording/index.ts'
+import type { ForCourse } from '../course-option.ts'
 import { EXIT } from '../exit.ts'
 import { type Io, note, printJson } from '../io.ts'
 import { printWhole, writeOutput } from '../output-file.ts'
 
-export interface RecordOptions {
+export interface RecordOptions extends ForCourse {
   readonly name: string
   readonly out?: string
   readonly title?: string
@@ -19,8 +20,8 @@ export interface RecordOptions {
  * Writes the recording to the file `out`, compressed if its name ends in `.gz`. Without `out`, writes to standard
  * output.
  */
-export async function record({ name, out, title }: RecordOptions, io: Io): Promise<number> {
-  const recording = await recordingOf(name, title)
+export async function record({ name, out, title, course }: RecordOptions, io: Io): Promise<number> {
+  const recording = await recordingOf(name, title, course)
   const file = formatRecording(recording)
   if (recording.isCut) noteCut(recording, io)
   if (out === undefined) {
@@ -47,10 +48,10 @@ interface ReadRecording extends Recording {
 }
 
 /** Reads the recording of the run `name`. Throws `no-archive`. */
-export async function recordingOf(name: string, title?: string): Promise<ReadRecording> {
+export async function recordingOf(name: string, title?: string, course = checkoutDir): Promise<ReadRecording> {
   const agent = await connectRun(name).catch(() => undefined)
   const { run, lines } = await openRun(name, agent)
-  const head = await headOf(checkoutDir, run, title)
+  const head = await headOf(course, run, title)
   const recording = parseRecording(headLine(head) + (await text(await lines())))
   // The line `ended` may not be the last one, because events of the shutdown are recorded after it.
   const hasEnd = recording.lines.some((line) => line.kind === 'lab' && line.state === 'ended')

@@ -1,11 +1,13 @@
 import { outliveOutput } from '../../disk/index.ts'
 import { support } from '../../engines/namespaces/support.ts'
 import { poolSizeHere, startServer, type OwnSeat } from '../../server/index.ts'
+import type { ForCourse } from '../course-option.ts'
 import { EXIT } from '../exit.ts'
 import { type Io, note, paint, print, printJson } from '../io.ts'
 import { prepare } from '../prepare.ts'
+import { showAllMistakes } from '../show-mistake.ts'
 
-export interface ServeOptions {
+export interface ServeOptions extends ForCourse {
   readonly host?: string
   readonly port?: number
   /** Number of labs to start in advance. If absent, one lab is started if there is enough memory for it. */
@@ -22,7 +24,8 @@ export async function serve(
 ): Promise<number> {
   // Standard output may be a file on a full disk, or a pipe whose reader is gone. The server continues in both cases.
   const io = given.stdout === process.stdout ? { ...given, ...outliveOutput() } : given
-  const { ownSeat } = options
+  const { ownSeat, course } = options
+  if (course !== undefined) await showAllMistakes(course, io)
   await prepare('serve', { signal, source: ownSeat?.programs })
   // Only Linux is checked here. On other systems, labs run in containers, and the page says what containers need.
   const [problem] = process.platform === 'linux' ? (await support()).missing : []

@@ -8,12 +8,13 @@ import { programsOf } from '../../wire/addons.ts'
 import type { AgentClient } from '../../wire/agent-client.ts'
 import type { EngineName, RunSummary } from '../../wire/lab.ts'
 import { type BootProgress, bootProgress, stageName } from '../boot-progress.ts'
+import type { ForCourse } from '../course-option.ts'
 import { EXIT } from '../exit.ts'
 import { type Io, note, paint, print, printJson } from '../io.ts'
 import { prepare } from '../prepare.ts'
 import { showAdviceOn } from '../show-mistake.ts'
 
-export interface UpOptions {
+export interface UpOptions extends ForCourse {
   readonly lab: string
   readonly engine: EngineName
   readonly name?: string
@@ -23,11 +24,11 @@ export interface UpOptions {
 
 /** Starts a lab and waits for it. If `signal` aborts, it ends the lab and throws `interrupted`. */
 export async function up(options: UpOptions, io: Io, signal: AbortSignal): Promise<number> {
-  const { lab, engine, name, seed, wait } = options
-  const loaded = await loadLab(checkoutDir, lab)
+  const { lab, engine, name, seed, wait, course = checkoutDir } = options
+  const loaded = await loadLab(course, lab)
   const { spec } = loaded
   requireEngine(spec, engine)
-  await showAdviceOn([loaded], io)
+  await showAdviceOn(course, [loaded], io)
   const programs = programsOf(spec.addons)
   await prepare('lab', { onProgress: progressPrinter(io.stderr), signal, programs, engine })
   // Installing programs does not count towards a lab's start time.
@@ -37,6 +38,7 @@ export async function up(options: UpOptions, io: Io, signal: AbortSignal): Promi
     const agent = await launchRun(
       {
         lab,
+        course,
         engine,
         programs,
         ...(name !== undefined && { name }),

@@ -23,6 +23,7 @@ import { labError, loadLab, loadLabs, requireEngine } from '../../grading/labs/l
 import { HalabError } from '../../errors.ts'
 import { checkoutDir, stateDir } from '../../paths.ts'
 import type { EngineName } from '../../wire/lab.ts'
+import type { ForCourse } from '../course-option.ts'
 import { EXIT } from '../exit.ts'
 import { type Io, note, print, printJson } from '../io.ts'
 import { programsOf } from '../../wire/addons.ts'
@@ -31,7 +32,7 @@ import { renderGate, renderRow } from '../render-gate.ts'
 import { showAdviceOn } from '../show-mistake.ts'
 import type { LoadedLab } from '../../grading/labs/loaded-lab.ts'
 
-export interface VerifyOptions {
+export interface VerifyOptions extends ForCourse {
   /** Ids of the labs to verify. If the list is empty, all labs are verified. */
   readonly labs: readonly string[]
   readonly engine: EngineName
@@ -62,8 +63,8 @@ export interface VerifyOptions {
  * results are as expected. Throws `lab-broken`, `no-solution`, `bad-attempt` before any lab starts.
  */
 export async function verify(options: VerifyOptions, io: Io, signal: AbortSignal): Promise<number> {
-  const { labs: ids, engine, repeat = 1, jobs = 1, sample, resume } = options
-  const loaded = await labsToVerify(ids, engine)
+  const { labs: ids, engine, repeat = 1, jobs = 1, sample, resume, course = checkoutDir } = options
+  const loaded = await labsToVerify(course, ids, engine)
   if (ids.length === 0 && loaded.some(({ spec }) => spec.id === sample))
     throw new HalabError(
       'usage',
@@ -72,9 +73,9 @@ export async function verify(options: VerifyOptions, io: Io, signal: AbortSignal
         hint: `Write the labs before --sample: halab verify ${sample} --sample`,
       },
     )
-  const key = sample === true ? await commit() : sample
+  const key = sample === true ? await commit(course) : sample
   const labs = await Promise.all(loaded.map((lab) => planOf(lab, key)))
-  const mistakes = await showAdviceOn(loaded, io)
+  const mistakes = await showAdviceOn(course, loaded, io)
   if (options.strict && mistakes > 0)
     throw new HalabError(
       'bad-lab',
@@ -87,10 +88,10 @@ export async function verify(options: VerifyOptions, io: Io, signal: AbortSignal
   const programs = new Map(loaded.map(({ spec }) => [spec.id, programsOf(spec.addons)]))
   await prepare('lab', { signal, engine, programs: [...new Set([...programs.values()].flat())] })
   if (key !== undefined) note(io, `one wrong attempt per lab runs, chosen by the key ${key}`)
-  const memory = resume && (await memoryOf(loaded, engine, resume))
+  const memory = resume && (await memoryOf(course, loaded, engine, resume))
   const start: StartRun = async (lab) => {
     const run = await gateRun(
-      await launchRun({ lab, engine, programs: programs.get(lab) ?? [] }, signal),
+      await launchRun({ lab, course, engine, programs: programs.get(lab) ?? [] }, signal),
       signal,
     )
     // The next lab starts only when nothing is left of this lab, because otherwise the two would share the machine.
@@ -127,15 +128,16 @@ export async function verify(options: VerifyOptions, io: Io, signal: AbortSignal
  * with one of the ids does not run on it.
  */
 async function labsToVerify(
+  course: string,
   ids: readonly string[],
   engine: EngineName,
 ): Promise<readonly LoadedLab[]> {
   if (ids.length > 0) {
-    const named = await Promise.all(ids.map((id) => loadLab(checkoutDir, id)))
+    const named = await Promise.all(ids.map((id) => loadLab(course, id)))
     for (const { spec } of named) requireEngine(spec, engine)
     return named
   }
-  const { labs, broken } = await loadLabs(checkoutDir)
+  const { labs, broken } = await loadLabs(course)
   const [first] = broken
   if (!first) return labs.filter(({ spec }) => spec.engines.includes(engine))
   throw labError(first)
@@ -149,6 +151,7 @@ async function planOf(lab: LoadedLab, key: string | undefined) {
 }
 
 async function memoryOf(
+  course: string,
   labs: readonly LoadedLab[],
   engine: EngineName,
   resume: 'resume' | 'fresh',
@@ -156,7 +159,7 @@ async function memoryOf(
   const folder = join(stateDir(), 'gate', engine)
   if (resume === 'fresh') await forgetAll(folder)
   const contents = await Promise.all(
-    labs.map(async ({ spec }) => [spec.id, await contentOf(checkoutDir, spec.id, engine)] as const),
+    labs.map(async ({ spec }) => [spec.id, await contentOf(checkoutDir, spec.id, engine, course)] as const),
   )
   return openMemory(folder, new Map(contents))
 }
@@ -165,8 +168,8 @@ async function memoryOf(
  * Returns the commit hash, which selects the wrong attempt of each lab. So the same sources get the same attempts on
  * every machine.
  */
-async function commit(): Promise<string> {
-  const asked = promisify(execFile)('git', ['rev-parse', 'HEAD'], { cwd: checkoutDir })
+async function commit(course: string): Promise<string> {
+  const asked = promisify(execFile)('git', ['rev-parse', 'HEAD'], { cwd: course })
   return asked.then(
     ({ stdout }) => stdout.trim(),
     () => 'no-commit',

@@ -1,7 +1,9 @@
 /** Explains why Node could not load an author's file: the place, the reason in plain words, and what to do. */
 import { existsSync } from 'node:fs'
 import { dirname, join, relative, resolve } from 'node:path'
+import { isHalabError } from '../../errors.ts'
 import { didYouMean } from '../../nearest.ts'
+import { KIT_FILE, isKit } from '../labs/kit-import.ts'
 import { type Node, type Source, findNode, importedFile, readSource } from './source.ts'
 
 export interface Failure {
@@ -23,7 +25,8 @@ export async function importFailure(root: string, file: string, cause: unknown):
       syntaxMistake(source) ??
       unstrippable(source) ??
       importMistake(root, source) ??
-      missingPackage(source, cause)
+      missingPackage(source, cause) ??
+      outsideCourse(source, cause)
     if (found) {
       const { offset, ...words } = found
       return { file: relative(root, source.file), ...source.placeOf(offset), ...words }
@@ -116,14 +119,14 @@ function importMistake(root: string, source: Source): Mistake | null {
   for (const { moduleRequest, entries } of source.module.staticImports) {
     const { value: specifier, start } = moduleRequest
     const isLeftOut = entries.length > 0 && entries.every(({ isType }) => isType)
-    if (!specifier.startsWith('.') || isLeftOut) continue
+    if (!(specifier.startsWith('.') || isKit(specifier)) || isLeftOut) continue
     const target = importedFile(source, specifier)
     if (!target) return { offset: start, ...noSuchFile(source, specifier) }
     const { values, types } = exportsOf(target)
     for (const { importName, localName, isType } of entries) {
       const name = importName.name
       if (isType || name === null || values.has(name)) continue
-      const file = relative(root, target)
+      const file = specifier === 'halab' ? specifier : relative(root, target)
       const offset = localName.start
       if (types.has(name))
         return {
@@ -160,8 +163,15 @@ function missingPackage({ module }: Source, cause: unknown): Mistake | null {
   return {
     offset: found.moduleRequest.start,
     message: `the package ${name} is not installed`,
-    hint: "Remove this import: labs and graders need only Node's own modules and src/grading/index.ts.",
+    hint: "Remove this import: labs and graders need only Node's own modules and halab's kit.",
   }
+}
+
+function outsideCourse({ module }: Source, cause: unknown): Mistake | null {
+  if (!isHalabError(cause) || cause.code !== 'outside-course') return null
+  const found = module.staticImports.find(({ moduleRequest }) => moduleRequest.value === cause.cause)
+  if (!found) return null
+  return { offset: found.moduleRequest.start, message: cause.message, hint: cause.hint ?? '' }
 }
 
 const messageOf = (cause: unknown): string =>
@@ -198,8 +208,9 @@ async function thrown(root: string, file: string, cause: unknown): Promise<Failu
   const frame = /((?:labs|graders)\/[^\s:()]+\.ts):(\d+):(\d+)/.exec(stack.replaceAll(root, ''))
   const [, where = relative(root, file), line, column] = frame ?? []
   const unknown = /^(\w+) is not defined$/.exec(message)?.[1]
-  const kit = exportsOf(join(import.meta.dirname, '../index.ts')).values
-  const index = relative(dirname(join(root, where)), join(root, 'src/grading/index.ts'))
+  const kit = exportsOf(KIT_FILE).values
+  const inRoot = join(root, 'src/grading/index.ts')
+  const index = existsSync(inRoot) ? relative(dirname(join(root, where)), inRoot) : 'halab'
   const hint =
     unknown === undefined
       ? 'This error was thrown while the file was loaded. Correct the file at this place.'

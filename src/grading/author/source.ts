@@ -2,6 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { type Node, type ParseResult, type Program, parseSync, visitorKeys } from 'oxc-parser'
+import { KIT_FILE, isKit } from '../labs/kit-import.ts'
 
 export type { Node }
 
@@ -33,8 +34,9 @@ export function placeIn(text: string, offset: number): Place {
   return { line: before.split('\n').length, column: offset - before.lastIndexOf('\n') }
 }
 
-/** The file that `source` imports as `specifier`; null for a package, or if the file does not exist. */
+/** The file that `source` imports as `specifier`; null for another package than halab, or if the file does not exist. */
 export function importedFile({ file }: Source, specifier: string): string | null {
+  if (isKit(specifier)) return KIT_FILE
   if (!specifier.startsWith('.')) return null
   const target = resolve(dirname(file), specifier)
   return /\.[cm]?[jt]s$/.test(target) && existsSync(target) ? target : null

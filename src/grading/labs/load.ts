@@ -1,12 +1,14 @@
-/** Finds labs and graders in a checkout: `labs/<id>/lab.ts` exports `lab`, `graders/<id>.ts` exports `grader`. */
+/** Finds labs and graders in a course: `labs/<id>/lab.ts` exports `lab`, `graders/<id>.ts` exports `grader`. */
 import { access, readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { HalabError } from '../../errors.ts'
 import { didYouMean } from '../../nearest.ts'
+import { checkoutDir } from '../../paths.ts'
 import type { EngineName, LabSummary } from '../../wire/lab.ts'
 import type { Grader } from '../grader.ts'
 import { mistakesInGrader } from './grader-mistakes.ts'
+import { offerKitTo } from './kit-import.ts'
 import type { LabSpec } from './lab-definition.ts'
 import { type SpecMistake, pathText } from './spec-mistake.ts'
 import type { LoadedLab, AuthorMistake, BrokenLab, Labs } from './loaded-lab.ts'
@@ -152,6 +154,7 @@ async function readExport(
     const hint = `Create the file, and export \`${name}\` from it. docs/labs.md says how.`
     return { mistake: { file, path: '', message: 'there is no such file', hint } }
   }
+  if (root !== checkoutDir) offerKitTo(root)
   try {
     const module = (await import(/* @vite-ignore */ await addressOf(whole))) as object
     const value: unknown = Reflect.get(module, name)

@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { z } from 'zod'
+import type { CoursePages } from '../../course/index.ts'
 
 export interface CourseLesson {
   readonly id: string
@@ -9,9 +10,9 @@ export interface CourseLesson {
 
 const course = z.array(z.object({ id: z.string(), lab: z.string().nullable() }))
 
-/** The lessons in reading order, as the site's build wrote them; empty if the site does not list them. */
-export async function readCourse(dist: string): Promise<readonly CourseLesson[]> {
-  const text = await readFile(join(dist, 'course.json'), 'utf8').catch(() => '[]')
+/** The lessons in reading order, of `pages` or else of the built site; empty if the site does not list them. */
+export async function readCourse(dist: string, pages?: CoursePages): Promise<readonly CourseLesson[]> {
+  const text = (await pages?.at('/course.json'))?.text ?? (await readFile(join(dist, 'course.json'), 'utf8').catch(() => '[]'))
   const read = course.safeParse(JSON.parse(text))
   return read.success ? read.data : []
 }

@@ -49,7 +49,7 @@ class CertificatePage extends HTMLElement {
     const course = JSON.parse(this.dataset.course ?? '[]') as CourseOutline
     const certificate = certificateOf(course, state, (lab) => labPoints(state.labs, lab))
     this.#set('.certificate-kind', kindOf(certificate))
-    this.#set('.certificate-deed', certificateText(certificate))
+    this.#set('.certificate-deed', certificateText(certificate, this.dataset.title))
     this.#fill('.certificate-figures', figuresOf(certificate))
     this.#fill('.certificate-lane', [lane(certificate.modules)])
     this.#fill('.certificate-modules', certificate.modules.map(moduleOf))

@@ -5,12 +5,13 @@ import type { Certificate, CertifiedModule } from './certificate.ts'
 import type { Tally } from './outline.ts'
 import { day } from './words.ts'
 
-/** Returns the text below the learner's name. */
-export function certificateText({ complete, tallies }: Certificate): string {
+/** Returns the text below the learner's name. Only a course of one's own has a `title`. */
+export function certificateText({ complete, tallies }: Certificate, title?: string): string {
+  const course = title ? `the course “${title}”` : 'the course in Kubernetes high availability'
   const { done, of } = tallies.labs
   return complete
-    ? `has worked through the course in Kubernetes high availability and passed all ${of} labs on real control planes.`
-    : `has passed ${done} of ${counted(of, 'lab')} of the course in Kubernetes high availability so far, on real control planes.`
+    ? `has worked through ${course} and passed ${of === 1 ? 'its lab' : `all ${of} labs`} on real control planes.`
+    : `has passed ${done} of ${counted(of, 'lab')} of ${course} so far, on real control planes.`
 }
 
 export const kindOf = ({ complete, tallies }: Certificate) =>

@@ -1,7 +1,9 @@
 /** Opens a class, and prints everything that learners need to join it. */
 import { HalabError, isHalabError } from '../../../errors.ts'
+import { checkoutDir } from '../../../paths.ts'
 import type { ClassState, OpenRequest, RosterPreview } from '../../../wire/class-api.ts'
 import { connectServer } from '../../../wire/server-client.ts'
+import type { ForCourse } from '../../course-option.ts'
 import { EXIT } from '../../exit.ts'
 import { type Io, note, paint, print, printJson } from '../../io.ts'
 import { qrCode } from '../../qr-code.ts'
@@ -10,7 +12,7 @@ import { courseLessons, lessonsOf } from './lessons.ts'
 import { readRoster, rosterSummary } from './roster.ts'
 import { lasts, oneLine } from './words.ts'
 
-export interface OpenOptions {
+export interface OpenOptions extends ForCourse {
   readonly title: string
   /** ISO time. */
   readonly ends?: string
@@ -31,6 +33,7 @@ export async function openClass(options: OpenOptions, io: Io): Promise<number> {
   // A file that cannot be read must be noticed before the class is open.
   const file = roster === undefined ? undefined : await readRoster(roster)
   const server = await connectServer()
+  if (options.course !== undefined) mustServe(options.course, server.course)
   const words = lessons?.split(',').filter((word) => word.trim() !== '')
   const request: OpenRequest = {
     title,
@@ -64,6 +67,15 @@ export async function openClass(options: OpenOptions, io: Io): Promise<number> {
   )
   note(io, 'with `halab class roster FILE --save`.')
   return EXIT.no
+}
+
+/** A class has the course of its server, so this command can only check that it is the right one. */
+function mustServe(wanted: string, served: string | undefined): void {
+  if (wanted === (served ?? checkoutDir)) return
+  const message = `The server serves ${served ?? 'halab’s own course'}, not ${wanted}`
+  throw new HalabError('other-course', message, {
+    hint: `Stop the server with Ctrl+C, and start it again: halab serve --course ${wanted}`,
+  })
 }
 
 /** Names the option of this command. The server's own hint says how to separate the labs. */

@@ -1,0 +1,86 @@
+import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { toHtml } from 'hast-util-to-html'
+import { afterEach, beforeEach, expect, test } from 'vitest'
+import { mistakeText } from '../grading/labs/load.ts'
+import { lessonBody } from './lesson-body.ts'
+import { lessonsIn, readOutline } from './outline.ts'
+
+let root: string
+beforeEach(async () => {
+  root = await mkdtemp(join(tmpdir(), 'halab-course-'))
+})
+afterEach(() => rm(root, { recursive: true }))
+
+async function write(file: string, text: string): Promise<void> {
+  await mkdir(dirname(join(root, file)), { recursive: true })
+  await writeFile(join(root, file), text)
+}
+
+/** Renders a lesson whose text begins in line 5. */
+async function rendered(text: string) {
+  await write('content/a/b.mdx', `---\ntitle: B\n---\n\n${text}\n`)
+  const [lesson] = lessonsIn(await readOutline(root))
+  const { content, mistakes } = lessonBody(root, lesson!)
+  return { html: toHtml([...content]), mistakes: mistakes.map(mistakeText) }
+}
+
+test('a block that is run gets a button with its node and commands', async () => {
+  const { html, mistakes } = await rendered('```bash paste="cp-1"\n# why\necho "<b>"\n```')
+  expect(mistakes).toEqual([])
+  expect(html).toContain('data-run-target="cp-1" data-run-enter="false"')
+  expect(html).toContain('data-run-code="echo &#x22;<b>&#x22;"')
+  expect(html).toContain('<code># why\necho "&#x3C;b>"</code>')
+})
+
+test('the title of a task stays text', async () => {
+  const { html } = await rendered('<Task id="t" title="<img src=x>">\n\nDo *it*.\n\n</Task>')
+  expect(html).toContain('<span class="task-title">&#x3C;img src=x></span>')
+  expect(html).toContain('<em>it</em>')
+})
+
+test.each([
+  ['<script>alert(1)</script>', '5:1: there is no component <script>'],
+  ['A [link](javascript:alert(1))', '5:3: a link cannot lead to javascript:alert(1)'],
+  ['Two is {1 + 1}', '5:8: {1 + 1} is not possible'],
+  ['<Task id="t" />', '5:1: Task.title: is missing'],
+  ['<Task id={nothing} title="T" />', '5:1: nothing is not defined'],
+  ['<Predict id="p" question="?" options={["a", "b"]} answer="c" />', '5:1: Predict.answer: is not one'],
+  ['```bash run expcet="x"\nls\n```', '5:1: "expcet="x"" is not allowed'],
+  ['{/* run exit=x : ls */}', '5:1: exit=x is not a whole number'],
+  ['![](../../outside.png)', '5:1: ../../outside.png cannot be shown'],
+])('%s is reported with its place, and the rest is shown', async (text, mistake) => {
+  await write('outside.png', 'x')
+  const { html, mistakes } = await rendered(`${text}\n\nThe rest.`)
+  expect(mistakes).toEqual([expect.stringContaining(`content/a/b.mdx:${mistake}`)])
+  expect(html).toContain('<p>The rest.</p>')
+  expect(html).not.toMatch(/<script|<a |<img|<lab-task|<predict-first|<pre/)
+})
+
+test('a component that is not closed is reported in its line', async () => {
+  const { mistakes } = await rendered('Text.\n\n<Task id="t" title="T">\n\nMore.')
+  expect(mistakes).toEqual(['content/a/b.mdx:7:1: Expected a closing tag for `<Task>`'])
+})
+
+test('a picture beside the lesson becomes part of the page', async () => {
+  await write('content/a/my map.png', 'abc')
+  const { html } = await rendered('![The map](<my map.png>)')
+  expect(html).toContain('<img src="data:image/png;base64,YWJj" alt="The map">')
+})
+
+test('modules and lessons are in the order that the author gave, even beside mistakes', async () => {
+  await write('course.yaml', 'modules:\n  z: First\n  empty: Empty\n')
+  await write('content/z/late.md', '---\ntitle: Late\nsidebar: { order: 2 }\n---\n')
+  await write('content/z/soon.md', '---\ntitle: Soon\nsidebar: { order: 1 }\n---\n')
+  await write('content/day-two/typo.md', '---\ntitle: T\nminuts: 5\n---\n')
+  await write('content/stray.md', '---\ntitle: Stray\n---\n')
+  const outline = await readOutline(root)
+  const lessons = lessonsIn(outline)
+  expect(outline.modules.map(({ label }) => label)).toEqual(['First', 'Day two'])
+  expect(lessons.map(({ id }) => id)).toEqual(['z/soon', 'z/late', 'day-two/typo'])
+  expect(outline.mistakes).toMatchObject([{ file: 'content/stray.md' }])
+  expect(lessons[2]?.mistakes).toMatchObject([
+    { line: 3, path: 'minuts', hint: expect.stringContaining('Did you mean minutes?') },
+  ])
+})
