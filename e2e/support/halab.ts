@@ -31,10 +31,12 @@ interface ServerFile {
 interface HalabOptions {
   /** Https origin of the proxy in front of the server, if there is one. */
   readonly publicOrigin?: string
+  /** Folder of a course to serve instead of halab's. */
+  readonly course?: string
 }
 
 /** Starts halab. It starts no labs in advance, because these would slow down most tests. */
-export async function startHalab({ publicOrigin }: HalabOptions = {}): Promise<Halab> {
+export async function startHalab({ publicOrigin, course }: HalabOptions = {}): Promise<Halab> {
   const folder = await mkdtemp(join(tmpdir(), 'halab-e2e-'))
   const env = {
     ...process.env,
@@ -45,7 +47,8 @@ export async function startHalab({ publicOrigin }: HalabOptions = {}): Promise<H
     ...(publicOrigin !== undefined && { HALAB_PUBLIC_ORIGIN: publicOrigin }),
   }
   const serve = async (port: string) => {
-    const started = spawn(PROGRAM, ['serve', '--port', port, '--pool', '0', '--json'], {
+    const own = course === undefined ? [] : ['--course', course]
+    const started = spawn(PROGRAM, ['serve', '--port', port, '--pool', '0', '--json', ...own], {
       env,
       stdio: ['ignore', 'pipe', 'inherit'],
     })

@@ -33,7 +33,10 @@ test('a new lab has no mistake, even in a project of CommonJS modules', async ()
 
 test('the example has no mistake', async () => {
   const example = join(checkoutDir, 'examples/team-course')
-  expect(await halab('labs', '--course', example, '--strict')).toMatchObject({ exitCode: 0, stderr: '' })
+  expect(await halab('labs', '--course', example, '--strict')).toMatchObject({
+    exitCode: 0,
+    stderr: '',
+  })
 })
 
 test('a new lab replaces no file, and its id cannot leave the course', async () => {

@@ -26,7 +26,11 @@ function showAdvice(advice: Advice, io: Io): void {
 }
 
 /** Prints the warnings about these labs before they start, and returns their number. */
-export async function showAdviceOn(root: string, labs: readonly LoadedLab[], io: Io): Promise<number> {
+export async function showAdviceOn(
+  root: string,
+  labs: readonly LoadedLab[],
+  io: Io,
+): Promise<number> {
   const { advice } = await import('../grading/author/index.ts')
   const found = await advice(root, labs)
   for (const each of found) showAdvice(each, io)

@@ -68,11 +68,18 @@ export function codeBlock(code: string, block: RunBlock | null): Element {
   const shown = h('pre.plain-code', { translate: 'no' }, h('code', code))
   if (!block) return shown
   const { node, enter, commands } = block
-  const button = h('button.run-button', {
-    title: enter ? 'Types this and presses Enter' : 'Types this; you press Enter',
-    dataRunTarget: node,
-    dataRunEnter: String(enter),
-    dataRunCode: commands.replaceAll('\n', NEWLINE_MARK),
-  }, [`${enter ? 'Run' : 'Paste'} in ${node}`, h('span', { ariaHidden: 'true' }, enter ? ' ↵' : ' ⇥')])
+  const button = h(
+    'button.run-button',
+    {
+      title: enter ? 'Types this and presses Enter' : 'Types this; you press Enter',
+      dataRunTarget: node,
+      dataRunEnter: String(enter),
+      dataRunCode: commands.replaceAll('\n', NEWLINE_MARK),
+    },
+    [
+      `${enter ? 'Run' : 'Paste'} in ${node}`,
+      h('span', { ariaHidden: 'true' }, enter ? ' ↵' : ' ⇥'),
+    ],
+  )
   return h('div.run-block', h('div.run-bar', h('span.run-where', node), button), shown)
 }

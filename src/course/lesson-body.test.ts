@@ -46,7 +46,10 @@ test.each([
   ['Two is {1 + 1}', '5:8: {1 + 1} is not possible'],
   ['<Task id="t" />', '5:1: Task.title: is missing'],
   ['<Task id={nothing} title="T" />', '5:1: nothing is not defined'],
-  ['<Predict id="p" question="?" options={["a", "b"]} answer="c" />', '5:1: Predict.answer: is not one'],
+  [
+    '<Predict id="p" question="?" options={["a", "b"]} answer="c" />',
+    '5:1: Predict.answer: is not one',
+  ],
   ['```bash run expcet="x"\nls\n```', '5:1: "expcet="x"" is not allowed'],
   ['{/* run exit=x : ls */}', '5:1: exit=x is not a whole number'],
   ['![](../../outside.png)', '5:1: ../../outside.png cannot be shown'],

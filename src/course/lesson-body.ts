@@ -4,7 +4,12 @@
  */
 import { dirname, join } from 'node:path'
 import type { Element, ElementContent } from 'hast'
-import { type HastNode, type MdxJsxFlowElementHast, type MdxJsxTextElementHast, mdxToHast } from 'satteri'
+import {
+  type HastNode,
+  type MdxJsxFlowElementHast,
+  type MdxJsxTextElementHast,
+  mdxToHast,
+} from 'satteri'
 import type { AuthorMistake } from '../grading/labs/loaded-lab.ts'
 import { pathText } from '../grading/labs/spec-mistake.ts'
 import { attributesOf, fencedBlock, unshownBlock } from '../lessons/mdx.ts'
@@ -60,7 +65,11 @@ export function lessonBody(root: string, { file, source }: OwnLesson): LessonBod
       case 'mdxFlowExpression':
       case 'mdxTextExpression':
         if (!/^\s*\/\*.*\*\/\s*$/s.test(node.value))
-          return refuse(node, `{${node.value}} is not possible, because a lesson runs no code`, AS_TEXT)
+          return refuse(
+            node,
+            `{${node.value}} is not possible, because a lesson runs no code`,
+            AS_TEXT,
+          )
         // A comment is not shown, but it may be a step for `halab lessons`, whose mistakes are reported here, too.
         return attempt(node, FENCE_HINT, () => {
           unshownBlock(node.value)
@@ -78,7 +87,11 @@ export function lessonBody(root: string, { file, source }: OwnLesson): LessonBod
     if (tagName === 'pre') return attempt(node, FENCE_HINT, () => [fence(node)])
     if (tagName === 'code') properties['translate'] = 'no'
     if (tagName === 'a' && !HARMLESS_LINK.test(String(properties['href'])))
-      return refuse(node, `a link cannot lead to ${String(properties['href'])}`, 'Begin the address with https:, mailto: or /.')
+      return refuse(
+        node,
+        `a link cannot lead to ${String(properties['href'])}`,
+        'Begin the address with https:, mailto: or /.',
+      )
     if (tagName === 'img') {
       const src = String(properties['src'])
       properties['src'] = inlinePicture(join(root, 'content'), dirname(join(root, file)), src)
@@ -103,7 +116,9 @@ export function lessonBody(root: string, { file, source }: OwnLesson): LessonBod
     const attributes = attributesOf(node)
     const made = make(attributes, node.children.flatMap(render))
     if (Array.isArray(made))
-      return made.flatMap(({ path, message, hint }) => refuse(node, message, hint, pathText([name, ...path])))
+      return made.flatMap(({ path, message, hint }) =>
+        refuse(node, message, hint, pathText([name, ...path])),
+      )
     const id = attributes[name === 'Task' ? 'id' : 'task']
     if (typeof id === 'string') tasks.push({ id, line: lineOf(node) })
     return [made]

@@ -19,7 +19,8 @@ export function fillLesson(page: Root, place: Place, body: LessonBody): void {
   fillHead(page, place)
   fillSidebar(page, place)
   fillTitle(page, place)
-  one(page, '.sl-markdown-content').children = [...mistakes.map(mistakeNote), ...body.content]
+  remove(page, '.sl-markdown-content > :not(script)')
+  one(page, '.sl-markdown-content').children.unshift(...mistakes.map(mistakeNote), ...body.content)
   const all = lessonsIn(place.outline)
   const at = all.indexOf(place.lesson)
   fillNeighbour(page, 'a[rel=prev]', all[at - 1])

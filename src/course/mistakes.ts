@@ -17,7 +17,11 @@ export async function courseMistakes(root: string, labs: Labs): Promise<readonly
 }
 
 /** A lab or a task that the lesson names, but that does not exist. */
-function aboutLab(lesson: OwnLesson, { tasks }: LessonBody, { labs, broken }: Labs): AuthorMistake[] {
+function aboutLab(
+  lesson: OwnLesson,
+  { tasks }: LessonBody,
+  { labs, broken }: Labs,
+): AuthorMistake[] {
   const { file, lab, source } = lesson
   const ids = [...labs.map(({ spec }) => spec.id), ...broken.map(({ id }) => id)]
   if (lab === undefined)

@@ -100,10 +100,15 @@ function misplaced(name: string): AuthorMistake {
 
 async function readLesson(root: string, name: string): Promise<OwnLesson> {
   const file = join('content', name)
-  const source = await readTextFile(join(root, file))
-  const head = /^(---\n.*?)^---$/ms.exec(source)
-  const { fields, mistakes } = yamlFields(FRONT_MATTER, (head?.index === 0 && head[1]) || '', file)
   const id = idOf(name)
   const [module = '', lesson = ''] = id.split('/')
-  return { title: titleOf(lesson), ...fields, id, href: `/${id}/`, module, file, source, mistakes }
+  const known = { title: titleOf(lesson), id, href: `/${id}/`, module, file }
+  const source = await readTextFile(join(root, file)).catch(() => undefined)
+  if (source === undefined) {
+    const words = { message: 'cannot be read', hint: 'Make it a file that you may read, or remove it.' }
+    return { ...known, source: '', mistakes: [{ file, path: '', ...words }] }
+  }
+  const head = /^(---\n.*?)^---$/ms.exec(source)
+  const { fields, mistakes } = yamlFields(FRONT_MATTER, (head?.index === 0 && head[1]) || '', file)
+  return { ...known, ...fields, module, source, mistakes }
 }

@@ -23,8 +23,15 @@ export interface CoursePages {
 
 /** The lists that `src/site/pages/*.json.ts` write for halab's own course. */
 const LISTS: ReadonlyMap<string, (outline: Outline) => unknown> = new Map([
-  ['/course.json', (outline: Outline): unknown => lessonsIn(outline).map(({ id, lab = null }) => ({ id, lab }))],
-  ['/lessons.json', (outline: Outline): unknown => lessonsIn(outline).map(({ href, title, lab }) => ({ href, title, lab }))],
+  [
+    '/course.json',
+    (outline: Outline): unknown => lessonsIn(outline).map(({ id, lab = null }) => ({ id, lab })),
+  ],
+  [
+    '/lessons.json',
+    (outline: Outline): unknown =>
+      lessonsIn(outline).map(({ href, title, lab }) => ({ href, title, lab })),
+  ],
 ])
 
 const FRAME = '/own-lesson/'

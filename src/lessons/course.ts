@@ -30,7 +30,10 @@ interface FrontMatter {
 }
 
 /** All lessons except the files in `without`, sorted by path. Throws with file and line if one cannot be read. */
-export async function readCourse(root: string, without: readonly string[] = []): Promise<readonly Lesson[]> {
+export async function readCourse(
+  root: string,
+  without: readonly string[] = [],
+): Promise<readonly Lesson[]> {
   const content = join(root, 'content')
   const names = existsSync(content) ? await readdir(content, { recursive: true }) : []
   const files = names

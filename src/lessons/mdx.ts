@@ -105,7 +105,9 @@ function elementOf(node: MdxJsxFlowElement | MdxJsxTextElement, line: number): M
 }
 
 /** The attributes of a component by name. Throws if a value is not a literal. */
-export function attributesOf({ attributes }: Pick<MdxJsxFlowElement, 'attributes'>): MdxElement['attributes'] {
+export function attributesOf({
+  attributes,
+}: Pick<MdxJsxFlowElement, 'attributes'>): MdxElement['attributes'] {
   const values = attributes.flatMap((each) => {
     if (each.type !== 'mdxJsxAttribute') return []
     const { value } = each

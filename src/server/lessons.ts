@@ -12,7 +12,11 @@ export async function pagesOf(folder: string, dist: string): Promise<CoursePages
   return (await import('../course/index.ts')).coursePages(folder, dist)
 }
 
-export async function lessonRoutes(app: FastifyInstance, dist: string, pages?: CoursePages): Promise<void> {
+export async function lessonRoutes(
+  app: FastifyInstance,
+  dist: string,
+  pages?: CoursePages,
+): Promise<void> {
   if (pages) answerWith(pages, app)
   await app.register(fastifyStatic, {
     root: dist,
@@ -34,7 +38,8 @@ export async function lessonRoutes(app: FastifyInstance, dist: string, pages?: C
   const notFound = await readFile(join(dist, '404.html'), 'utf8').catch(() => 'Not found')
   app.setNotFoundHandler(async (request, reply) => {
     reply.code(404).header('cache-control', 'no-store')
-    if (isPage(request.raw.url ?? '', request.method)) return reply.type('text/html').send((await pages?.notFound()) ?? notFound)
+    if (isPage(request.raw.url ?? '', request.method))
+      return reply.type('text/html').send((await pages?.notFound()) ?? notFound)
     return reply.send({
       error: { code: 'unknown-path', message: 'There is nothing at this address' },
     })
@@ -47,8 +52,13 @@ function answerWith(pages: CoursePages, app: FastifyInstance): void {
     if (request.routeOptions.url !== '/*' && request.routeOptions.url !== '/') return
     const [path = ''] = request.url.split('?')
     const page = await pages.at(path)
-    if (page) return reply.header('cache-control', 'no-cache').type(`${page.type}; charset=utf-8`).send(page.text)
-    if (await pages.at(`${path}/`)) return reply.redirect(request.url.replace(path, `${path}/`), 301)
+    if (page)
+      return reply
+        .header('cache-control', 'no-cache')
+        .type(`${page.type}; charset=utf-8`)
+        .send(page.text)
+    if (await pages.at(`${path}/`))
+      return reply.redirect(request.url.replace(path, `${path}/`), 301)
     return undefined
   })
 }

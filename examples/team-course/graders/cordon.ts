@@ -1,5 +1,16 @@
 /** Decides about each task of the lab from what was recorded. Checks run every second. */
-import { type GraderContext, type Verdict, answerIs, choice, defineGrader, fail, holdsFor, judge, nodeCordoned, pass } from 'halab'
+import {
+  type GraderContext,
+  type Verdict,
+  answerIs,
+  choice,
+  defineGrader,
+  fail,
+  holdsFor,
+  judge,
+  nodeCordoned,
+  pass,
+} from 'halab'
 
 export const grader = defineGrader({
   lab: 'cordon',

@@ -52,10 +52,15 @@ export async function lessons(
   const mistakes = await lessonMistakes(root, all)
   // A mistake with an empty `path` means that a lesson cannot be read. Other lessons can still be run by their names.
   const unreadable = mistakes.filter(({ path }) => path === '')
-  const readable = await readCourse(root, unreadable.map(({ file }) => file))
+  const readable = await readCourse(
+    root,
+    unreadable.map(({ file }) => file),
+  )
   const isFound = (word: string) => readable.some((lesson) => isMeant(lesson, word))
   if (only.length === 0 || !only.every(isFound)) mustBeFine(unreadable[0])
-  mustBeFine(unreadable.find(({ file }) => only.some((word) => file.startsWith(`content/${word}/`))))
+  mustBeFine(
+    unreadable.find(({ file }) => only.some((word) => file.startsWith(`content/${word}/`))),
+  )
   const course = choose(readable, only)
   mustBeFine(mistakes.find((each) => course.some(({ file }) => file === each.file)))
   const chosen = onEngine(course, all.labs, engine, only.length > 0)

@@ -48,7 +48,11 @@ interface ReadRecording extends Recording {
 }
 
 /** Reads the recording of the run `name`. Throws `no-archive`. */
-export async function recordingOf(name: string, title?: string, course = checkoutDir): Promise<ReadRecording> {
+export async function recordingOf(
+  name: string,
+  title?: string,
+  course = checkoutDir,
+): Promise<ReadRecording> {
   const agent = await connectRun(name).catch(() => undefined)
   const { run, lines } = await openRun(name, agent)
   const head = await headOf(course, run, title)

@@ -159,7 +159,9 @@ async function memoryOf(
   const folder = join(stateDir(), 'gate', engine)
   if (resume === 'fresh') await forgetAll(folder)
   const contents = await Promise.all(
-    labs.map(async ({ spec }) => [spec.id, await contentOf(checkoutDir, spec.id, engine, course)] as const),
+    labs.map(
+      async ({ spec }) => [spec.id, await contentOf(checkoutDir, spec.id, engine, course)] as const,
+    ),
   )
   return openMemory(folder, new Map(contents))
 }

@@ -169,7 +169,9 @@ function missingPackage({ module }: Source, cause: unknown): Mistake | null {
 
 function outsideCourse({ module }: Source, cause: unknown): Mistake | null {
   if (!isHalabError(cause) || cause.code !== 'outside-course') return null
-  const found = module.staticImports.find(({ moduleRequest }) => moduleRequest.value === cause.cause)
+  const found = module.staticImports.find(
+    ({ moduleRequest }) => moduleRequest.value === cause.cause,
+  )
   if (!found) return null
   return { offset: found.moduleRequest.start, message: cause.message, hint: cause.hint ?? '' }
 }

@@ -89,11 +89,18 @@ const NO_PART_OF_A_LAB = [
  * A hash of everything that a lab's results on an engine depend on: its folder, its grader, the
  * sources and the versions. `root` has halab's sources, and `course` has the lab.
  */
-export async function contentOf(root: string, lab: string, engine: EngineName, course = root): Promise<string> {
+export async function contentOf(
+  root: string,
+  lab: string,
+  engine: EngineName,
+  course = root,
+): Promise<string> {
   const hash = createHash('sha256')
   const baseOf = (path: string) => (/^(labs|graders)\b/.test(path) ? course : root)
   const folders = [join('labs', lab), 'graders', 'src']
-  const files = (await Promise.all(folders.map((folder) => filesBelow(baseOf(folder), folder)))).flat()
+  const files = (
+    await Promise.all(folders.map((folder) => filesBelow(baseOf(folder), folder)))
+  ).flat()
   const labs = new Set(await readdir(join(course, 'labs')))
   // Grader files that do not belong to a lab are shared, so they count for all labs.
   const isOthers = (file: string) => {

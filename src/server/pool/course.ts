@@ -11,8 +11,13 @@ export interface CourseLesson {
 const course = z.array(z.object({ id: z.string(), lab: z.string().nullable() }))
 
 /** The lessons in reading order, of `pages` or else of the built site; empty if the site does not list them. */
-export async function readCourse(dist: string, pages?: CoursePages): Promise<readonly CourseLesson[]> {
-  const text = (await pages?.at('/course.json'))?.text ?? (await readFile(join(dist, 'course.json'), 'utf8').catch(() => '[]'))
+export async function readCourse(
+  dist: string,
+  pages?: CoursePages,
+): Promise<readonly CourseLesson[]> {
+  const text =
+    (await pages?.at('/course.json'))?.text ??
+    (await readFile(join(dist, 'course.json'), 'utf8').catch(() => '[]'))
   const read = course.safeParse(JSON.parse(text))
   return read.success ? read.data : []
 }
