@@ -105,7 +105,10 @@ async function readLesson(root: string, name: string): Promise<OwnLesson> {
   const known = { title: titleOf(lesson), id, href: `/${id}/`, module, file }
   const source = await readTextFile(join(root, file)).catch(() => undefined)
   if (source === undefined) {
-    const words = { message: 'cannot be read', hint: 'Make it a file that you may read, or remove it.' }
+    const words = {
+      message: 'cannot be read',
+      hint: 'Make it a file that you may read, or remove it.',
+    }
     return { ...known, source: '', mistakes: [{ file, path: '', ...words }] }
   }
   const head = /^(---\n.*?)^---$/ms.exec(source)
