@@ -28,8 +28,8 @@ export const MAY_IMPORT = {
     'src/grading/labs',
     'src/grading/author/index.ts',
     'src/lessons/mdx.ts',
-    'src/site/newline-mark.ts',
     'src/site/run-block.ts',
+    'src/wire',
   ],
   'src/server': [
     'src/course/index.ts',

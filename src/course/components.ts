@@ -7,7 +7,7 @@ import { h } from 'hastscript'
 import { z } from 'zod'
 import { mistakesOf, object } from '../grading/labs/schema-mistakes.ts'
 import type { SpecMistake } from '../grading/labs/spec-mistake.ts'
-import { NEWLINE_MARK } from '../site/newline-mark.ts'
+import { NEWLINE_MARK } from '../wire/newline-mark.ts'
 import type { RunBlock } from '../site/run-block.ts'
 
 /** Returns the element, or the mistakes in its attributes. */

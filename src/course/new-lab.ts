@@ -72,13 +72,16 @@ function editorSettings(root: string): string {
   // A course inside the checkout moves with it.
   const pathTo = (file: string) =>
     JSON.stringify(root.startsWith(`${checkoutDir}/`) ? relative(root, file) : file)
+  // An installed package has declarations, which need none of the types that only a checkout has.
+  const declarations = join(checkoutDir, 'compiled/src/grading/index.d.ts')
+  const kit = existsSync(declarations) ? declarations : KIT_FILE
   const types = join(checkoutDir, 'node_modules/@types')
   const nodeTypes = existsSync(join(types, 'node'))
     ? `\n    "typeRoots": [${pathTo(types)}],\n    "types": ["node"],`
     : ''
   return `{
   "compilerOptions": {
-    "paths": { "halab": [${pathTo(KIT_FILE)}] },${nodeTypes}
+    "paths": { "halab": [${pathTo(kit)}] },${nodeTypes}
     "target": "ESNext",
     "module": "Preserve",
     "strict": true,

@@ -3,15 +3,15 @@
  */
 import { realpathSync } from 'node:fs'
 import { type ResolveHookSync, registerHooks } from 'node:module'
-import { extname, join } from 'node:path'
+import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { HalabError } from '../../errors.ts'
 
-/** The kit's main file. It is TypeScript in a checkout and JavaScript in the package, like this file. */
-export const KIT_FILE = join(import.meta.dirname, '..', `index${extname(import.meta.filename)}`)
+/** The kit's main file. */
+export const KIT_FILE = join(import.meta.dirname, '../index.ts')
 
 /** The folders of a course that a running lab has. */
-export const LAB_FOLDERS = ['labs', 'graders'] as const
+const LAB_FOLDERS = ['labs', 'graders'] as const
 
 /** Whether an import means the kit. The second form is that of labs that were copied from a checkout. */
 export function isKit(specifier: string): boolean {
