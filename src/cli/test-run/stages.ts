@@ -48,7 +48,9 @@ export const stages: readonly Stage[] = [
   vitest('integration'),
   playwright(),
   lessons(),
-  gate(),
+  // The gate of all labs takes too long for every commit. `halab verify` runs it.
+  gate('gate', [], async (key) => drawLabs(await labIds(), key)),
+  gate('example', ['--course', 'examples/team-course'], async () => []),
 ]
 
 function program(name: string): string {
@@ -118,19 +120,23 @@ function lessons(): Stage {
 }
 
 /**
- * Runs a third of the labs untouched, solved, and with one wrong attempt; on a slow machine, as many of them as there is
- * time for. The commit chooses the labs and the attempts. `halab verify` runs everything.
+ * Runs labs untouched, solved, and with one wrong attempt that the commit chooses; on a slow machine, as many labs as
+ * there is time for. `course`: the options that name the course. `choose` returns the labs; an empty list means all.
  */
-function gate(): Stage {
+function gate(
+  name: string,
+  course: readonly string[],
+  choose: (key: string) => Promise<readonly string[]>,
+): Stage {
   return {
-    name: 'gate',
+    name,
     run: async (context) => {
       const key = await keyOfCommit()
       // Labs mostly wait, so three at a time fill two cores.
-      const how = ['--sample', key, '--jobs', '3', '--json']
+      const how = [...course, '--sample', key, '--jobs', '3', '--json']
       const run = (labs: readonly string[]) =>
         halab(['verify', ...labs, ...how, ...minutesLeft(context)], context)
-      const { exitCode, stdout } = await run(drawLabs(await labIds(), key))
+      const { exitCode, stdout } = await run(await choose(key))
       const first = readGate(stdout)
       const wrong = wrongLabs(first ?? [])
       const again = wrong.length > 0 ? readGate((await run(wrong)).stdout) : null
