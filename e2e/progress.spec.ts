@@ -115,13 +115,15 @@ test('a lesson is marked as read when its end was visible or the reader opens th
   await page.locator('main a[rel=next]').evaluate((link: HTMLElement) => link.click())
   expect((await byTheWayOn).status()).toBe(204)
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Why high availability')
-  const lessons = await page.evaluate(async () => {
-    const progress = (await (await fetch('/api/progress')).json()) as {
-      lessons: { id: string; doneAt: string | null }[]
-    }
-    return progress.lessons.map(({ id, doneAt }) => [id, doneAt !== null])
-  })
-  expect(lessons).toEqual([
+  const lessons = () =>
+    page.evaluate(async () => {
+      const progress = (await (await fetch('/api/progress')).json()) as {
+        lessons: { id: string; doneAt: string | null }[]
+      }
+      return progress.lessons.map(({ id, doneAt }) => [id, doneAt !== null])
+    })
+  // The new page reports its visit after its heading has appeared.
+  await expect.poll(lessons).toEqual([
     ['etcd/stacked', true],
     ['start/welcome', true],
     ['start/why-high-availability', false],
