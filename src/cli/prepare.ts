@@ -10,29 +10,24 @@ import {
   SET_NAMES,
   type OnProgress,
   type PackageUse,
-  type ProgramSource,
 } from '../toolchain/index.ts'
 import { demandOwnModules } from '../engines/namespaces/own-modules.ts'
-import { isHalabError } from '../errors.ts'
 import { checkoutDir } from '../paths.ts'
 import type { ProgramSet } from '../wire/addons.ts'
 import type { EngineName } from '../wire/lab.ts'
 import { ensureSite } from './site-build.ts'
 
-/** What the command is going to do: `lab` starts labs, `serve` serves the course, and `test` runs all tests. */
-export type Purpose = 'lab' | 'serve' | 'test'
+/** What the command is going to do: `lab` starts labs, and `test` runs all tests. */
+export type Purpose = 'lab' | 'test'
 
 const uses: Readonly<Record<Purpose, readonly PackageUse[]>> = {
   lab: ['lab', 'learner'],
-  serve: ['lab', 'learner'],
   test: ['lab', 'learner', 'test'],
 }
 
 export interface PrepareOptions {
   readonly onProgress?: OnProgress
   readonly signal?: AbortSignal
-  /** The server of the class that this machine has joined, which has the programs, too. */
-  readonly source?: ProgramSource | undefined
   /** Program sets that the labs to be started need; tests need all sets. */
   readonly programs?: readonly ProgramSet[]
   /** Engine of the labs to be started. Default: `namespaces`, whose nodes run this machine's own programs. */
@@ -45,20 +40,16 @@ export interface PrepareOptions {
  * `site-failed`, `disk-full`, `modules-elsewhere`.
  */
 export async function prepare(purpose: Purpose, options: PrepareOptions = {}): Promise<void> {
-  const { onProgress = progressPrinter(), signal, source, engine = 'namespaces' } = options
+  const { onProgress = progressPrinter(), signal, engine = 'namespaces' } = options
   const sets = purpose === 'test' ? SET_NAMES : (options.programs ?? [])
   // Nodes see only the checkout, so the npm packages must be inside it. Check this before the programs are installed,
-  // because that may take minutes. `serve` does not check it, because lessons can be read without a lab.
-  if (engine === 'namespaces' && purpose !== 'serve') demandOwnModules(checkoutDir)
+  // because that may take minutes.
+  if (engine === 'namespaces') demandOwnModules(checkoutDir)
   // Only Linux needs system packages. On other systems, labs run in containers, whose image has everything that nodes
   // need.
   if (engine === 'namespaces' && process.platform === 'linux')
-    await ensureSystemPackages(uses[purpose], { onProgress, signal }).catch((error: unknown) => {
-      // Lessons can be read without these packages, and labs in containers do not need them.
-      if (purpose !== 'serve' || !isHalabError(error) || error.code !== 'missing-packages')
-        throw error
-    })
-  await resolveToolchain({ onProgress, signal, source })
-  await resolveSets(sets, { onProgress, signal, source })
+    await ensureSystemPackages(uses[purpose], { onProgress, signal })
+  await resolveToolchain({ onProgress, signal })
+  await resolveSets(sets, { onProgress, signal })
   if (purpose !== 'lab') await ensureSite({ onProgress, signal })
 }

@@ -42,6 +42,11 @@ export async function engineSupport(): Promise<EngineListing[]> {
   )
 }
 
+/** What this machine lacks to run one engine. */
+export async function engineSupportOf(engine: EngineName): Promise<EngineListing['missing']> {
+  return (await NEEDS[engine]?.support())?.missing ?? []
+}
+
 /**
  * Checks whether this machine can run another lab now. Throws `unknown-engine`, `userns-forbidden`, `no-memory`,
  * `disk-full`, each with a hint.

@@ -16,6 +16,7 @@ import { archiveRoutes } from './routes/archives.ts'
 import { classRoutes } from './routes/class.ts'
 import { classDataRoutes } from './routes/class-data.ts'
 import { classLabRoutes } from './routes/class-labs.ts'
+import { installationRoutes } from './routes/installation.ts'
 import { joinRoutes } from './routes/join.ts'
 import { labRoutes } from './routes/labs.ts'
 import { ownSeatRoutes } from './routes/own-seat.ts'
@@ -107,6 +108,7 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
 
   sessionRoutes(app, context)
   labRoutes(app, context)
+  installationRoutes(app, context)
   solutionRoutes(app, context)
   runRoutes(app, context)
   archiveRoutes(app, context)

@@ -5,6 +5,7 @@ import { pino, type Logger } from 'pino'
 import { errorOutput } from '../disk/index.ts'
 import { freeMemoryBytes } from '../engines/launch.ts'
 import { checkoutDir, stateDir } from '../paths.ts'
+import type { OnProgress } from '../toolchain/index.ts'
 import type { Progress } from '../wire/server-api.ts'
 import { exposure } from './addresses.ts'
 import { createApp } from './app.ts'
@@ -20,7 +21,7 @@ import { readCourse } from './pool/course.ts'
 import { POOL_LIMITS } from './pool/limits.ts'
 import { ownPeers } from './peer.ts'
 import { createPool } from './pool/index.ts'
-import { firstLesson } from './pool/plan.ts'
+import { firstLesson, wantedLabs } from './pool/plan.ts'
 import { localAddress, removeServerFile, writeServerFile } from './server-file.ts'
 import { createClassParts } from './class/index.ts'
 import { withOwnMachines } from './class/own-machines.ts'
@@ -62,6 +63,8 @@ export interface ServerOptions {
   readonly pool?: number
   /** The learner's seat in a class on another server. The course is reported to that class. */
   readonly ownSeat?: OwnSeat
+  /** Receives the progress of installations. */
+  readonly onProgress?: OnProgress
   /** Called with the next login link when a link has been used, because each link works only once. */
   readonly onNextLink?: (url: string) => void
 }
@@ -73,6 +76,8 @@ export interface RunningServer {
   readonly token: string
   /** Every route and WebSocket with the rule that says who may use it, e.g. `GET /api/runs`: `anyone`. */
   readonly rules: ReadonlyMap<string, Access | undefined>
+  /** Installs what the reader's first lab needs. Resolves when that has succeeded or failed; the page shows which. */
+  install(): Promise<void>
   /** Disconnects pages, which reconnect to the next server, and leaves labs running. */
   close(): Promise<void>
 }
@@ -90,7 +95,7 @@ export async function poolSizeHere(): Promise<number> {
  * `insecure-host`.
  */
 export async function startServer(options: ServerOptions = {}): Promise<RunningServer> {
-  const { host, root = options.course ?? checkoutDir, state = stateDir() } = options
+  const { host, onProgress, root = options.course ?? checkoutDir, state = stateDir() } = options
   const folder = options.course === checkoutDir ? undefined : options.course
   const dist = options.dist ?? join(checkoutDir, 'dist')
   const log = options.log ?? pino({ level: 'warn' }, errorOutput)
@@ -103,7 +108,7 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
   const source = options.ownSeat?.programs
   const runs =
     options.runs ??
-    runsOfMachine({ root, shared: secure, closing: closing.signal, source, hasClass })
+    runsOfMachine({ root, shared: secure, closing: closing.signal, source, onProgress, hasClass })
   const headers = await responseHeaders(dist)
   const pages = folder === undefined ? undefined : await pagesOf(folder, dist)
   const course = await readCourse(dist, pages)
@@ -162,11 +167,12 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
     ownSeat: options.ownSeat,
     warn,
   })
+  const lesson = known((done) => firstLesson(course, done), null)
   const pool = createPool({
     size: options.pool ?? 0,
     runs,
     course,
-    lesson: known((done) => firstLesson(course, done), null),
+    lesson,
     freeBytes: freeMemoryBytes,
     isOff: () => classParts.classLabs.isBusy,
     passed: () => known(({ passed }) => passed, []),
@@ -212,8 +218,17 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
       get token() {
         return token.current
       },
+      async install() {
+        const [lab] = wantedLabs({ course, lesson, without: [] }, 1)
+        // If that lab has a mistake in its definition, the others still need their programs.
+        await runs.installer
+          ?.install({ lab })
+          .catch(() => runs.installer?.install({}))
+          .catch((error: unknown) => warn(error, 'programs not installed'))
+      },
       async close() {
         closing.abort()
+        const installed = runs.installer?.[Symbol.asyncDispose]()
         await following?.[Symbol.asyncDispose]()
         clearTimeout(unannounced)
         removeServerFile(state, port)
@@ -224,6 +239,7 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
         await app.close()
         await gone
         await Promise.all([
+          installed,
           pool[Symbol.asyncDispose](),
           classParts.classLabs[Symbol.asyncDispose](),
         ])

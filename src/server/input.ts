@@ -14,9 +14,12 @@ export const ARCHIVE = z.string().regex(ARCHIVE_ID)
 export const ID = z.string().regex(/^[A-Za-z0-9][A-Za-z0-9_-]{0,62}$/)
 export const LESSON = z.string().regex(/^[a-z0-9][a-z0-9/-]{0,119}$/)
 
+const ENGINE = z.enum(['namespaces', 'kind', 'pods'])
+
+export const INSTALLATION = z.strictObject({ engine: ENGINE.optional() })
 export const START: z.ZodType<StartRequest> = z.strictObject({
   lab: name,
-  engine: z.enum(['namespaces', 'kind', 'pods']).optional(),
+  engine: ENGINE.optional(),
   seed: z.int().min(0).max(0x7fff_ffff).optional(),
 })
 export const CHECK = z.strictObject({ tasks: z.array(name).min(1).max(100).optional() })

@@ -4,11 +4,11 @@ import { requireRoom } from '../engines/machine.ts'
 import { prepareLabs } from '../engines/prepare.ts'
 import { HalabError } from '../errors.ts'
 import { loadLab } from '../grading/labs/load.ts'
-import { missingSets, resolveSets, type ProgramSource } from '../toolchain/index.ts'
+import type { OnProgress, ProgramSource } from '../toolchain/index.ts'
 import { programsOf } from '../wire/addons.ts'
 import { agentClient } from '../wire/agent-client.ts'
 import type { RunSummary } from '../wire/lab.ts'
-import { createPrograms } from './programs.ts'
+import { installerOfMachine } from './installation/of-machine.ts'
 import type { Runs } from './runs.ts'
 
 /** Root on a kind node can become root on the host, so a server that others can reach offers no kind labs. */
@@ -27,28 +27,29 @@ interface RunsOptions {
   readonly closing: AbortSignal
   /** Where programs come from on a learner's own machine in a class. */
   readonly source: ProgramSource | undefined
+  /** Receives the progress of installations. */
+  readonly onProgress: OnProgress | undefined
   /** Whether the labs of a class run on this machine now. */
   hasClass(): boolean
 }
 
-export function runsOfMachine({ root, shared, closing, source, hasClass }: RunsOptions): Runs {
-  const resolve: typeof resolveSets = (sets, options) => resolveSets(sets, { ...options, source })
-  const available = createPrograms(missingSets, resolve)
+export function runsOfMachine(options: RunsOptions): Runs {
+  const { root, shared, closing, source, onProgress } = options
+  const setsOf = async (lab: string) => programsOf((await loadLab(root, lab)).spec.addons)
+  const installer = installerOfMachine({ setsOf, source, onProgress })
   return {
+    installer,
     async launch(request, signal) {
       if (shared && request.engine === 'kind') throw notShared()
-      const { spec } = await loadLab(root, request.lab)
-      const programs = programsOf(spec.addons)
-      // No user waits for a lab of the pool, so its programs are installed during its start, however long that takes.
-      if (!request.pool) await available.demand(programs, signal)
-      else {
+      const programs = await setsOf(request.lab)
+      await installer.demand(request)
+      if (request.pool) {
         await requireRoom('namespaces')
-        // Another lab that a user starts during the installation may need these programs, too. So only the end of the
-        // server interrupts the installation.
-        await resolve(programs, { signal: closing })
+        // Another lab that a user starts in the meantime may need these files, too. So only the end of the server
+        // interrupts their preparation.
         await prepareLabs({ programs }, closing)
       }
-      return launchRun({ ...request, course: root, programs, inClass: hasClass() }, signal)
+      return launchRun({ ...request, course: root, programs, inClass: options.hasClass() }, signal)
     },
     list: async (only) =>
       (await listRuns(only)).filter(({ engine }) => !shared || engine !== 'kind'),

@@ -226,7 +226,7 @@ function codeOf(error: unknown): string {
 export function diskFull(error: unknown, path: string): HalabError | undefined {
   if (!(error instanceof Error && 'code' in error && error.code === 'ENOSPC')) return undefined
   return new HalabError('disk-full', `The disk is full: ${path} could not be written`, {
-    hint: 'Free some space and run the same command again; it continues where it stopped.',
+    hint: 'Free some space and try again; it continues where it stopped.',
     cause: error,
   })
 }

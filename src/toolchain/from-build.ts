@@ -1,6 +1,7 @@
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { HalabError } from '../errors.ts'
+import { builtShare } from './costs.ts'
 import { noteFallback } from './from-download.ts'
 import { findGo, goBuild } from './go-build.ts'
 import { runStep } from './progress.ts'
@@ -23,7 +24,10 @@ export async function buildFromSource(
   for (const binary of wanted) {
     const upstream = upstreamOf(binary, upstreams)
     const output = join(places.building, binary)
-    await runStep(`building ${binary}`, onProgress, async (say) => {
+    await runStep(`building ${binary}`, onProgress, async (report) => {
+      const say = (text: string, packages: number) =>
+        report(text, { way: 'build', programs: [binary], share: builtShare(binary, packages) })
+      say('', 0)
       await rm(output, { force: true })
       await goBuild(go, {
         upstream,
@@ -50,7 +54,7 @@ function unavailable(wanted: readonly string[], reasons: readonly string[]): Hal
     'toolchain-unavailable',
     `${names} cannot be found, downloaded or built: ${reasons.join('; ')}`,
     {
-      hint: 'Connect this machine to the internet, or install Go (https://go.dev/dl), so that halab can build the programs. Then run the same command again. Behind a proxy, set https_proxy. If the proxy inspects TLS, also set NODE_EXTRA_CA_CERTS.',
+      hint: 'Connect this machine to the internet, or install Go (https://go.dev/dl), so that halab can build the programs. Then try again. Behind a proxy, start halab with https_proxy set. If the proxy inspects TLS, also set NODE_EXTRA_CA_CERTS.',
     },
   )
 }

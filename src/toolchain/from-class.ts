@@ -8,7 +8,7 @@ import { errorBody, isHalabError } from '../errors.ts'
 import type { OfferedProgram } from '../wire/class-api.ts'
 import type { Acquisition } from './acquisition.ts'
 import { downloadVerified, isUnreachable } from './download.ts'
-import { megabytes } from './from-download.ts'
+import { bytesReporter } from './from-download.ts'
 import { note, runStep } from './progress.ts'
 import { assetOf } from './publisher.ts'
 import { systemOf, upstreamOf } from './versions.ts'
@@ -44,7 +44,7 @@ export async function copyFromClass(
     const part = join(places.downloads, `${name}.copy.part`)
     try {
       await runStep(`copying ${name} from ${source.host}`, onProgress, async (say) => {
-        const onBytes = (have: number, of: number | null) => say(megabytes(have, of))
+        const onBytes = bytesReporter([name], say)
         await downloadVerified(url, part, sha256, { headers, signal, onBytes })
         await adopt(name, part, { from: 'class', source: url, sha256 })
       })

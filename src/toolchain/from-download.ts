@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { HalabError, errorBody } from '../errors.ts'
 import { diskFull, downloadVerified, isUnreachable } from './download.ts'
-import { note, runStep } from './progress.ts'
+import { note, runStep, type Work } from './progress.ts'
 import { assetOf, expectedSha256, type Asset } from './publisher.ts'
 import type { Upstream } from './versions.ts'
 import type { Acquisition } from './acquisition.ts'
@@ -71,11 +71,12 @@ async function downloadFiles(
   for (const { asset, binaries } of files) {
     const part = join(places.downloads, `${asset.fileName}.part`)
     await runStep(`downloading ${asset.fileName}`, onProgress, async (say) => {
+      const onBytes = bytesReporter(
+        binaries.map(({ name }) => name),
+        say,
+      )
       const sha256 = await expectedSha256(asset, signal)
-      await downloadVerified(asset.url, part, sha256, {
-        signal,
-        onBytes: (have, of) => say(megabytes(have, of)),
-      })
+      await downloadVerified(asset.url, part, sha256, { signal, onBytes })
       for (const { name, member } of binaries) {
         const file = member ? await extract(part, member, places.building) : part
         await adopt(name, file, { from: 'download', source: asset.url, sha256 })
@@ -103,7 +104,16 @@ async function extract(archive: string, member: string, folder: string): Promise
   return file
 }
 
-export function megabytes(have: number, of: number | null): string {
+/** Returns a function that reports the bytes of a download as the progress of a step. */
+export function bytesReporter(
+  programs: readonly string[],
+  say: (text: string, done: Work) => void,
+): (have: number, of: number | null) => void {
+  return (have, of) =>
+    say(megabytes(have, of), { way: 'download', programs, share: of ? have / of : 0 })
+}
+
+function megabytes(have: number, of: number | null): string {
   const mb = (bytes: number): number => Math.round(bytes / 1e6)
   return of === null ? `${mb(have)} MB` : `${mb(have)} of ${mb(of)} MB`
 }

@@ -39,7 +39,8 @@ export interface BuildOptions {
    */
   readonly temporary: string
   readonly signal?: AbortSignal | undefined
-  readonly say?: (text: string) => void
+  /** `packages`: how many Go has compiled so far. */
+  readonly say?: (text: string, packages: number) => void
 }
 
 /** The folders in which Go's own instructions install Go, in case the PATH does not include them. */
@@ -96,9 +97,9 @@ export async function goBuild(go: Go, options: BuildOptions): Promise<void> {
   let packages = 0
   createInterface({ input: child.stderr }).on('line', (line) => {
     const fetched = /^go: downloading (\S+)/.exec(line)?.[1]
-    if (fetched) return options.say?.(`fetching ${fetched}`)
+    if (fetched) return options.say?.(`fetching ${fetched}`, packages)
     // With -v, Go prints the name of each package that it compiles. No other line is a single word.
-    if (/^\S+$/.test(line)) return options.say?.(`${(packages += 1)} packages compiled`)
+    if (/^\S+$/.test(line)) return options.say?.(`${(packages += 1)} packages compiled`, packages)
     said.push(line)
   })
   try {
@@ -178,13 +179,13 @@ function buildFailed(binary: string, said: readonly string[]): HalabError {
   const text = said.join('\n')
   if (/no space left on device/.test(text))
     return new HalabError('disk-full', `The disk filled up while Go built ${binary}`, {
-      hint: 'Free some space and run the same command again; it continues where it stopped.',
+      hint: 'Free some space and try again; it continues where it stopped.',
     })
   const offline = /dial tcp|no such host|i\/o timeout|connection refused/.test(text)
   return new HalabError('build-failed', `Go could not build ${binary}:\n${text}`, {
     hint: offline
-      ? 'Go has to fetch the sources from proxy.golang.org (or your GOPROXY): connect to the network and run the same command again.'
-      : 'Run the same command again; if it fails in the same way, please report it with these lines.',
+      ? 'Go has to fetch the sources from proxy.golang.org (or your GOPROXY): connect to the network and try again.'
+      : 'Try again; if it fails in the same way, please report it with these lines.',
   })
 }
 
@@ -209,7 +210,7 @@ async function demandSpace(go: Go, upstream: Upstream, folders: readonly string[
         'disk-full',
         `Building ${upstream.name} takes up to ${gigabytes(needed)}, but only ${gigabytes(free)} are free for ${folder}`,
         {
-          hint: 'Free some space, or point HALAB_CACHE, GOCACHE and GOMODCACHE at a larger disk, then run the same command again.',
+          hint: 'Free some space, or point HALAB_CACHE, GOCACHE and GOMODCACHE at a larger disk, then try again.',
         },
       )
   }

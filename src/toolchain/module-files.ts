@@ -26,7 +26,7 @@ export async function fetchFiles(acquisition: Acquisition): Promise<void> {
   const go = await findGo()
   if (typeof go === 'string')
     throw new HalabError('toolchain-unavailable', `The manifests cannot be fetched: ${go}`, {
-      hint: 'Install Go (https://go.dev/dl), then run the same command again.',
+      hint: 'Install Go (https://go.dev/dl), then try again.',
     })
   const part = join(places.building, 'files')
   await rm(part, { recursive: true, force: true })

@@ -9,6 +9,15 @@ export interface Progress {
   /** Details of the progress, e.g. `12 of 57 MB`. */
   readonly text: string
   readonly elapsedMs: number
+  /** Set if the step installs programs. */
+  readonly work?: Work
+}
+export type Way = 'download' | 'build'
+export interface Work {
+  readonly way: Way
+  readonly programs: readonly string[]
+  /** How much of the step is done, from 0 to 1. */
+  readonly share: number
 }
 export type OnProgress = (progress: Progress) => void
 
@@ -16,17 +25,17 @@ export type OnProgress = (progress: Progress) => void
 export async function runStep<T>(
   step: string,
   onProgress: OnProgress,
-  work: (say: (text: string) => void) => Promise<T>,
+  work: (say: (text: string, done?: Work) => void) => Promise<T>,
 ): Promise<T> {
   const begin = performance.now()
-  let text = ''
+  let latest: Pick<Progress, 'text' | 'work'> = { text: '' }
   const tell = (state: Progress['state']): void =>
-    onProgress({ step, state, text, elapsedMs: performance.now() - begin })
+    onProgress({ step, state, ...latest, elapsedMs: performance.now() - begin })
   tell('begin')
   const ticking = setInterval(tell, 1000, 'going')
   try {
-    const result = await work((said) => {
-      text = said
+    const result = await work((text, done) => {
+      latest = { text, ...(done && { work: done }) }
     })
     tell('end')
     return result

@@ -8,9 +8,12 @@
  *   GET    /api/labs                       LabListing[]
  *   GET    /api/labs/ID/solution           LabSolution, if the lab was passed or the solution requested before
  *   POST   /api/labs/ID/solution           LabSolution; a request before the lab was passed is recorded
+ *   GET    /api/labs/ID/installation?engine=   Installation: what the lab still needs
+ *   POST   /api/labs/ID/installation {engine?}   Installation; repeats what has failed
  *   GET    /api/runs                       RunSummary[]
  *   POST   /api/runs    StartRequest       202 RunSummary. 409 `lab-queued`: a learner of a class has to wait. The
- *                                          place in the queue is kept for 10 s after each request
+ *                                          place in the queue is kept for 10 s after each request.
+ *                                          409 `programs-coming`, `install-failed`: see the lab's installation
  *   GET    /api/runs/NAME · …/results · …/evidence · …/terminals
  *   POST   /api/runs/NAME/check · faults · pause · resume · reset · end · terminals
  *   POST   /api/runs/NAME/tasks/ID/hint · answer

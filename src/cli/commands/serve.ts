@@ -1,11 +1,12 @@
 import { outliveOutput } from '../../disk/index.ts'
 import { support } from '../../engines/namespaces/support.ts'
 import { poolSizeHere, startServer, type OwnSeat } from '../../server/index.ts'
+import { note as report, progressPrinter } from '../../toolchain/index.ts'
 import type { ForCourse } from '../course-option.ts'
 import { EXIT } from '../exit.ts'
 import { type Io, note, paint, print, printJson } from '../io.ts'
-import { prepare } from '../prepare.ts'
 import { showAllMistakes } from '../show-mistake.ts'
+import { ensureSite } from '../site-build.ts'
 
 export interface ServeOptions extends ForCourse {
   readonly host?: string
@@ -16,7 +17,10 @@ export interface ServeOptions extends ForCourse {
   readonly ownSeat?: OwnSeat
 }
 
-/** Serves until `signal` aborts. Labs continue without the server, and the next server finds them again. */
+/**
+ * Serves until `signal` aborts. What labs need is installed meanwhile. Labs continue without the server, and the next
+ * server finds them again.
+ */
 export async function serve(
   options: ServeOptions,
   given: Io,
@@ -26,14 +30,22 @@ export async function serve(
   const io = given.stdout === process.stdout ? { ...given, ...outliveOutput() } : given
   const { ownSeat, course } = options
   if (course !== undefined) await showAllMistakes(course, io)
-  await prepare('serve', { signal, source: ownSeat?.programs })
+  const onProgress = progressPrinter(io.stderr)
+  await ensureSite({ onProgress, signal })
   // Only Linux is checked here. On other systems, labs run in containers, and the page says what containers need.
-  const [problem] = process.platform === 'linux' ? (await support()).missing : []
+  const missing = process.platform === 'linux' ? (await support()).missing : []
+  // Missing packages are installed below.
+  const problem = missing.find(({ code }) => code !== 'missing-packages')
   const pool = options.pool ?? (problem ? 0 : await poolSizeHere())
-  const dim = (text: string): void => note(io, paint(io.stderr, 'dim', text))
+  const dim = (text: string): void => report(onProgress, paint(io.stderr, 'dim', text))
   const onNextLink = (url: string): void =>
     dim(`That link has been used. To open the course in another browser: ${url}`)
-  const server = await startServer({ ...options, pool, ...(!io.json && { onNextLink }) })
+  const server = await startServer({
+    ...options,
+    pool,
+    onProgress,
+    ...(!io.json && { onNextLink }),
+  })
   if (io.json) {
     const { url, port } = server
     printJson(io, { url, port, pid: process.pid, ...(ownSeat && { person: ownSeat.person }) })
@@ -42,6 +54,7 @@ export async function serve(
     print(io, `The course is at ${paint(io.stdout, 'bold', server.url)}`)
     dim('Ctrl-C stops the server. Your labs keep running; `halab down --all` ends them.')
   }
+  void server.install()
   await aborted(signal)
   await server.close()
   return EXIT.done

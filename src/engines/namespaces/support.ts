@@ -14,18 +14,19 @@ export async function support(): Promise<Support> {
     )
   }
   const packages = missingPackages(['lab'], machine.exists)
-  if (packages.length > 0) {
-    const names = packages.map(({ name }) => name).join(', ')
-    return missing(
-      'missing-packages',
-      `system packages are missing: ${names}`,
-      installCommand(packages, machine.exists),
-    )
+  const names = packages.map(({ name }) => name)
+  // Namespaces are checked first, so that nobody waits for an installation that will not help. The check needs
+  // util-linux.
+  if (!names.includes('util-linux')) {
+    const { ok, message, hint } = await checkNamespaces(machine)
+    if (!ok) return missing('userns-forbidden', message, hint ?? 'run `halab doctor` for details')
   }
-  const { ok, message, hint } = await checkNamespaces(machine)
-  return ok
-    ? { ok: true, missing: [] }
-    : missing('userns-forbidden', message, hint ?? 'run `halab doctor` for details')
+  if (packages.length === 0) return { ok: true, missing: [] }
+  return missing(
+    'missing-packages',
+    `system packages are missing: ${names.join(', ')}`,
+    installCommand(packages, machine.exists),
+  )
 }
 
 function missing(code: string, message: string, hint: string): Support {

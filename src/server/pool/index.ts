@@ -64,6 +64,8 @@ export function createPool(options: PoolOptions): Pool {
     await drop(({ lab }) => !wanted.includes(lab))
     const next = wanted.find((lab) => !kept.some((other) => other.lab === lab))
     if (next === undefined || kept.some(({ state }) => state === 'booting')) return
+    // The lab is not started until its programs are there. If its definition is broken, its start reports that.
+    if (await runs.installer?.begin({ lab: next }).catch(() => null)) return
     if (over.signal.aborted || performance.now() < settledMs) return
     // The free memory is measured again, because labs that have just ended no longer use any.
     const cores = availableParallelism()

@@ -4,7 +4,13 @@ import { endLab, pauseLab, resetLab, resumeLab } from '../lab-state/actions.ts'
 import { confirmButton } from '../elements/confirm-button.ts'
 import { button, el, setAttributes, setText } from '../elements/dom.ts'
 import type { RunSummary } from '../../wire/lab.ts'
-import { type LabState, isQueued, isStarting, subscribe } from '../lab-state/store.ts'
+import {
+  type LabState,
+  installationOf,
+  isQueued,
+  isStarting,
+  subscribe,
+} from '../lab-state/store.ts'
 
 class LabHead extends HTMLElement {
   #abort: AbortController | undefined
@@ -92,6 +98,8 @@ class LabHead extends HTMLElement {
 
 function stateKind(state: LabState): string {
   const { run, connection } = state
+  const installation = installationOf(state)
+  if (installation) return installation.error ? 'failed' : 'busy'
   if (isStarting(state) || isQueued(state)) return 'busy'
   if (run === null) return 'none'
   if (connection === 'retrying') return 'lost'
@@ -102,6 +110,8 @@ function stateKind(state: LabState): string {
 
 function stateWords(state: LabState): string {
   const { run, endedRun, connection, map, woken } = state
+  const installation = installationOf(state)
+  if (installation) return installation.error ? 'not installed' : 'installing…'
   if (isQueued(state)) return 'in the queue…'
   if (isStarting(state)) return 'starting…'
   if (run === null) return endedRun?.how === 'not-shown' ? 'not shown any more' : 'not running'

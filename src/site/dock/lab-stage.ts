@@ -5,10 +5,24 @@ import { startLab } from '../lab-state/actions.ts'
 import { button, el, setAttributes, setText, setWords } from '../elements/dom.ts'
 import { errorBlock } from '../elements/error-block.ts'
 import { otherRun } from './other-run.ts'
-import { type LabState, isQueued, isStarting, subscribe } from '../lab-state/store.ts'
+import {
+  type LabState,
+  installationOf,
+  isQueued,
+  isStarting,
+  subscribe,
+} from '../lab-state/store.ts'
 
 type Scene =
-  'waiting' | 'absent' | 'no-session' | 'start' | 'queued' | 'ended' | 'elsewhere' | 'live'
+  | 'waiting'
+  | 'absent'
+  | 'no-session'
+  | 'start'
+  | 'queued'
+  | 'installing'
+  | 'ended'
+  | 'elsewhere'
+  | 'live'
 
 class LabStage extends HTMLElement {
   #abort: AbortController | undefined
@@ -96,6 +110,7 @@ function sceneOf(state: LabState): Scene {
   if (session === 'unknown') return 'waiting'
   if (session === 'absent') return 'absent'
   if (session === 'none') return 'no-session'
+  if (installationOf(state)) return 'installing'
   if (isQueued(state)) return 'queued'
   // Show the layout of the lab right after the click; its contents follow as they arrive.
   if (isStarting(state)) return 'live'
@@ -139,6 +154,10 @@ const PANELS: Record<
   ],
   'no-session': () => [noSession()],
   start: (state) => [startPanel(state)],
+  installing: () => {
+    void import('./lab-installing.ts')
+    return [document.createElement('lab-installing')]
+  },
   queued: () => {
     void import('./lab-waiting.ts')
     return [document.createElement('lab-waiting')]

@@ -1,13 +1,20 @@
-/** Requests a lab. If the machine of a class is full, the page repeats the request until its reader gets one. */
+/**
+ * Requests a lab. If its programs are not installed yet, or the machine of a class is full, the page repeats the request
+ * until its reader gets one.
+ */
 import { type ErrorBody, isHalabError } from '../../errors.ts'
 import type { RunSummary } from '../../wire/lab.ts'
 import type { StartRequest } from '../../wire/server-api.ts'
 import { post } from './api.ts'
+import { awaitInstallation, forgetInstallation } from './await-installation.ts'
 import { waitOrWake } from './back-off.ts'
 import { labState, update } from './store.ts'
 
 /** The server forgets a place in its queue after 10 s without a request. */
 const REPEAT_MS = 2_000
+
+/** With these errors, the server says that it does not have everything that the lab needs. */
+const UNINSTALLED: ReadonlySet<string> = new Set(['programs-coming', 'install-failed'])
 
 /** The labs for which this page waits. Aborting the signal stops the waiting. */
 const waits = new Map<string, AbortController>()
@@ -18,14 +25,21 @@ export async function requestLab(request: StartRequest): Promise<RunSummary | nu
   const stop = new AbortController()
   waits.get(lab)?.abort()
   waits.set(lab, stop)
+  const isStopped = () => stop.signal.aborted
   let isQueued = false
   try {
     for (;;) {
       try {
         return await post<RunSummary>('/runs', request)
       } catch (error) {
-        if (stop.signal.aborted) return null
+        if (isStopped()) return null
         if (!isHalabError(error)) throw error
+        if (UNINSTALLED.has(error.code)) {
+          await awaitInstallation(request, stop.signal)
+          if (isStopped()) return null
+          forgetInstallation(lab)
+          continue
+        }
         // While the server restarts, nothing answers.
         if (error.code !== 'lab-queued' && !(isQueued && error.code === 'no-server')) throw error
         if (error.code === 'lab-queued') showPlace(lab, error.toJSON())
@@ -37,6 +51,7 @@ export async function requestLab(request: StartRequest): Promise<RunSummary | nu
     if (waits.get(lab) === stop) {
       waits.delete(lab)
       showPlace(lab, null)
+      forgetInstallation(lab)
     }
   }
 }

@@ -1,6 +1,7 @@
 /** The page's knowledge of the lab, in one object. Elements subscribe to it and read it; `actions.ts` writes it. */
 import type { ErrorBody } from '../../errors.ts'
 import type { TerminalSummary } from '../../wire/agent-api.ts'
+import type { Installation } from '../../wire/installation.ts'
 import type { PersonSummary } from '../../wire/person.ts'
 import type { EngineName, RunSummary } from '../../wire/lab.ts'
 import type { Hint, Results } from '../../wire/results.ts'
@@ -76,6 +77,8 @@ export interface LabState {
   readonly starting: string | null
   /** Labs for which the reader waits because the machine of the class is full, each with the place in the queue. */
   readonly queued: Readonly<Record<string, ErrorBody>>
+  /** Labs for which the reader waits because their programs are not installed yet. */
+  readonly installing: Readonly<Record<string, Installation & { readonly engine: EngineName }>>
   /** The engine that the reader has chosen. It applies to labs that offer the choice. */
   readonly engine: EngineName
   /**
@@ -133,6 +136,7 @@ let state: LabState = {
   elsewhere: [],
   starting: null,
   queued: {},
+  installing: {},
   engine: readSetting('engine') === 'kind' ? 'kind' : 'namespaces',
   error: null,
 }
@@ -156,6 +160,11 @@ export function isStarting({ starting, lab, run }: LabState): boolean {
 /** True if the reader waits for the page's lab because the machine is full. */
 export function isQueued({ queued, lab, run }: LabState): boolean {
   return run === null && lab !== null && lab in queued
+}
+
+/** The installation for which the page's lab waits, if there is one. */
+export function installationOf({ installing, lab, run }: LabState): Installation | undefined {
+  return run === null && lab !== null ? installing[lab] : undefined
 }
 
 /** Returns the engine that the reader has chosen, if the page's lab can run on it; otherwise the default engine. */

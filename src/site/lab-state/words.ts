@@ -1,4 +1,5 @@
 /** Labels for the short names that the API uses. */
+import { type Installation, leftWords } from '../../wire/installation.ts'
 import type { EngineName } from '../../wire/lab.ts'
 
 const COMPONENT_LABELS: Readonly<Record<string, string>> = {
@@ -138,4 +139,11 @@ export function shortPod(name: string): string {
 export function leaseProgram(lease: string): string {
   const [program = lease] = lease.split('.')
   return program.replace(/-(bucket-)?\d+-of-\d+$/, '')
+}
+
+/** Says in a sentence how an installation is going. */
+export function installationWords({ error, leftMs }: Installation): string {
+  if (error) return 'The installation failed. Open the lesson to see why.'
+  if (leftMs === null) return 'The installation is running.'
+  return `The installation will take ${leftWords(leftMs)}.`
 }

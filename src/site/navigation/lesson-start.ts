@@ -3,7 +3,7 @@ import { isUnderWay, startAhead } from '../lab-state/actions.ts'
 import { button, el, setAttributes, setText } from '../elements/dom.ts'
 import { stopWaiting } from '../lab-state/request-lab.ts'
 import { type LabState, labState, subscribe } from '../lab-state/store.ts'
-import { awaitedAfter } from '../lab-state/words.ts'
+import { awaitedAfter, installationWords } from '../lab-state/words.ts'
 
 class LessonStart extends HTMLElement {
   #abort: AbortController | undefined
@@ -25,16 +25,17 @@ class LessonStart extends HTMLElement {
     this.#abort?.abort()
   }
 
-  #render({ session, labs, run, otherRuns, queued }: LabState) {
+  #render({ session, labs, run, otherRuns, queued, installing }: LabState) {
     const { lab } = this.dataset
-    const place = queued[lab ?? '']
+    const installation = installing[lab ?? '']
+    const place = installation ? installationWords(installation) : queued[lab ?? '']?.message
     const known = labs.find(({ id }) => id === lab)
     const runs = [...otherRuns, ...(run ? [run] : [])].filter((each) => each.lab === lab)
     const waited = runs.find(isUnderWay)
     this.hidden = session !== 'open' || known === undefined || known.broken !== undefined
     this.#button.hidden = this.#asked || runs.length > 0
     this.#stop.hidden = place === undefined
-    const asked = place?.message ?? (this.#asked ? 'starting…' : '')
+    const asked = place ?? (this.#asked ? 'starting…' : '')
     setText(this.#progress, waited ? `${awaitedAfter(waited.stage, waited.engine)}…` : asked)
   }
 

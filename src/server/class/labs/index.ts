@@ -142,6 +142,7 @@ export function createClassLabs(options: ClassLabsOptions): ClassLabs {
         })
       orders.set(record.id, { lab, count })
       if (count === 0) await supply.end((each) => each.lab === lab)
+      else await runs.installer?.retry({ lab })
       await supply.advance()
     },
     async start(request, person) {
@@ -150,6 +151,7 @@ export function createClassLabs(options: ClassLabsOptions): ClassLabs {
       if (!record) throw new HalabError('unknown-class', 'This class does not exist any more')
       ends.requireTime(person)
       requireAllowed(request, record, course)
+      await runs.installer?.demand(request)
       return starts.start(learner, request)
     },
     async spare({ lab, engine = 'namespaces', seed }) {

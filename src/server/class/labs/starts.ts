@@ -114,7 +114,7 @@ const tooMany = (mine: readonly RunSummary[]): HalabError =>
 const slow = (): HalabError =>
   new HalabError(
     'lab-queued',
-    'Your lab is starting. It takes longer than usual, because the server is busy or is still installing programs for it.',
+    'Your lab is starting. It takes longer than usual, because the server is busy.',
   )
 
 function queued(place: number, waitMs: number | null, mine: readonly RunSummary[]): HalabError {

@@ -48,6 +48,8 @@ export function createSupply({ runs, cores, freeBytes, demands, warn }: SupplyOp
   const failures = new Map<string, Failure>()
   let kept: readonly KeptLab[] = []
   let seen: readonly RunSummary[] = []
+  /** Why labs cannot be started yet: their programs are still being installed, or that has failed. */
+  let uninstalled: ReadonlyMap<string, ErrorBody> = new Map()
   let shortage: ErrorBody | null = null
   let bootMs: number = LAB_LIMITS.bootMs
   let ending: Promise<void> | undefined
@@ -111,14 +113,28 @@ export function createSupply({ runs, cores, freeBytes, demands, warn }: SupplyOp
 
   const advanceSoon = () => advance().catch((error: unknown) => warn(error, 'labs of the class'))
 
+  /** Begins to install the programs of the missing labs. Such a lab must not take the turn of one that can boot. */
+  async function install(): Promise<void> {
+    const { installer } = runs
+    if (!installer) return
+    const found = new Map<string, ErrorBody>()
+    for (const lab of new Set(planLabs(demands(), kept).missing)) {
+      // If the lab's definition is broken, its start reports that.
+      const reason = await installer.begin({ lab }).catch(() => null)
+      if (reason) found.set(lab, reason)
+    }
+    uninstalled = found
+  }
+
   async function advance(): Promise<void> {
+    await install()
     const free = await freeBytes()
     // Nothing below waits, so that two calls cannot start a lab for the same demand.
     if (isClosed) return
     kept = kept.filter(({ state }) => state !== 'gone')
     const { missing, spare, byNeed } = planLabs(demands(), kept)
     if (free < LAB_LIMITS.pressureBytes) makeRoom(byNeed)
-    const wanted = missing.filter((lab) => !failureOf(lab))
+    const wanted = missing.filter((lab) => !failureOf(lab) && !uninstalled.has(lab))
     shortage = null
     for (const [index, lab] of wanted.entries()) {
       const room = roomFor(bytesOf(lab), { freeBytes: free, cores, booting: booting() })
@@ -141,7 +157,7 @@ export function createSupply({ runs, cores, freeBytes, demands, warn }: SupplyOp
     },
     get trouble() {
       const failed = [...failures.keys()].map(failureOf).find((error) => error !== undefined)
-      return failed ?? shortage
+      return failed ?? shortage ?? [...uninstalled.values()][0] ?? null
     },
     failureOf,
     waitMs: (place) => (shortage ? null : Math.ceil(place / bootsAtOnce(cores)) * bootMs),

@@ -1,0 +1,152 @@
+/**
+ * Installs the system packages and programs of labs while the course is served. This can take minutes, too long for a
+ * request, so it happens in the background and the page shows the progress.
+ */
+import { availableParallelism } from 'node:os'
+import { HalabError, type ErrorBody } from '../../errors.ts'
+import { pause } from '../../polling.ts'
+import {
+  createEstimate,
+  note,
+  type OnProgress,
+  type Part,
+  type Parts,
+} from '../../toolchain/index.ts'
+import { leftWords, type Installation } from '../../wire/installation.ts'
+import type { EngineName } from '../../wire/lab.ts'
+import { SERVER_LIMITS } from '../limits.ts'
+import { createJobs, isOpen, type Job } from './jobs.ts'
+import { installationOf, isAwaited, type SeenPart } from './status.ts'
+
+/** A lab on an engine. Without an id, it stands for what every lab needs. */
+interface Lab {
+  readonly lab?: string | undefined
+  readonly engine?: EngineName | undefined
+}
+
+export interface Installer extends AsyncDisposable {
+  /** Says what a lab still needs, and starts nothing. */
+  status(lab: Lab): Promise<Installation>
+  /**
+   * For labs that are started in advance: begins to install what is missing, but does not repeat a failed attempt.
+   * Returns why the lab cannot start yet; null if it can.
+   */
+  begin(lab: Lab): Promise<ErrorBody | null>
+  /** Repeats the failed attempts to install what a lab needs. */
+  retry(lab: Lab): Promise<void>
+  /**
+   * For a lab that a person starts: resolves if everything is installed, and otherwise begins to install it. Throws
+   * `programs-coming` if that takes too long for a request. Throws `install-failed` once for each failure; the call
+   * after that tries again.
+   */
+  demand(lab: Lab): Promise<void>
+  /**
+   * For the start of the server: installs what a lab needs, and resolves when that has succeeded or failed. It also
+   * visits parts that are complete, which adds the packages for terminals and keeps the programs from being deleted as
+   * unused.
+   */
+  install(lab: Lab): Promise<void>
+}
+
+export interface InstallerOptions {
+  readonly parts: Parts
+  /** The parts that a lab needs, in the order in which it needs them. */
+  readonly needsOf: (lab: Lab) => Promise<readonly Part[]>
+  /** Throws if the lab cannot run on this machine, whatever is installed. */
+  readonly requireSupport: (lab: Lab) => Promise<void>
+  /** Receives steps and notes for the server's terminal. */
+  readonly onProgress?: OnProgress | undefined
+}
+
+export function createInstaller(options: InstallerOptions): Installer {
+  const { parts, needsOf, requireSupport, onProgress = () => {} } = options
+  const closing = new AbortController()
+  const estimate = createEstimate(availableParallelism())
+  const reported = new WeakSet<Job>()
+  const jobs = createJobs({
+    install: (part, given) => parts.install(part, given),
+    closing: closing.signal,
+    onProgress(progress, part) {
+      if (part !== 'packages') estimate.see(progress)
+      // A terminal has one line for the running step. While two steps run, it shows that of the programs.
+      const isSecond = part === 'packages' && jobs.open().length > 1
+      if (!isSecond || progress.state !== 'going') onProgress(progress)
+    },
+    onFailure({ message, hint }) {
+      note(onProgress, hint ? `${message}\n  ${hint}` : message)
+      note(onProgress, 'The lessons can be read meanwhile. To try again, start a lab on the page.')
+    },
+  })
+
+  async function see(wanted: readonly Part[]): Promise<readonly SeenPart[]> {
+    // Jobs are copied before the disk is read. Otherwise, a job that ends in between would seem to have left a gap.
+    const copies = wanted.map((part) => jobs.of(part)).map((job) => job && { ...job })
+    return Promise.all(
+      wanted.map(async (part, i) => ({ part, job: copies[i], pieces: await parts.piecesOf(part) })),
+    )
+  }
+  const awaited = async (wanted: readonly Part[]) =>
+    (await see(wanted)).filter(isAwaited).map(({ part }) => part)
+
+  async function statusOf(needs: readonly Part[]): Promise<Installation> {
+    const line = jobs.open().flatMap(({ part }) => (part === 'packages' ? [] : [part]))
+    const last = line.findLastIndex((part) => needs.includes(part))
+    const ahead = line.slice(0, last + 1).filter((part) => !needs.includes(part))
+    return installationOf(await see(needs), await see(ahead), estimate)
+  }
+
+  /** Waits a moment for new jobs, which is enough for a small download, or for a failure to show. */
+  async function waitBriefly(begun: readonly Job[]): Promise<void> {
+    const patience = new AbortController()
+    const late = pause(SERVER_LIMITS.programsWaitMs, patience.signal).catch(() => undefined)
+    await Promise.race([Promise.all(begun.map(({ ended }) => ended)), late])
+    patience.abort()
+  }
+
+  return {
+    status: async (lab) => statusOf(await needsOf(lab)),
+    async begin(lab) {
+      const needs = await needsOf(lab)
+      for (const part of await awaited(needs)) if (!jobs.of(part)?.error) jobs.start(part)
+      const status = await statusOf(needs)
+      return status.state === 'ready' ? null : (status.error ?? coming(status).toJSON())
+    },
+    async retry(lab) {
+      for (const part of await awaited(await needsOf(lab)))
+        if (jobs.of(part)?.error) jobs.start(part)
+    },
+    async demand(lab) {
+      const needs = await needsOf(lab)
+      const missing = await awaited(needs)
+      if (missing.length === 0) return
+      await requireSupport(lab)
+      const isDue = (job: Job | undefined) => (job?.error ? reported.has(job) : !isOpen(job))
+      await waitBriefly(missing.filter((part) => isDue(jobs.of(part))).map(jobs.start))
+      const status = await statusOf(needs)
+      if (status.state === 'ready') return
+      if (!status.error) throw coming(status)
+      for (const job of missing.map(jobs.of)) if (job?.error) reported.add(job)
+      throw new HalabError('install-failed', status.error.message, { hint: status.error.hint })
+    },
+    async install(lab) {
+      const needs = await needsOf(lab)
+      const begun = needs.map(jobs.start)
+      await Promise.all(begun.map(({ ended }) => ended))
+      const isNews = begun.some(({ hasWorked }) => hasWorked) && !closing.signal.aborted
+      if (isNews && (await awaited(needs)).length === 0)
+        note(onProgress, 'Everything that the first lab needs is installed.')
+    },
+    async [Symbol.asyncDispose]() {
+      closing.abort(new HalabError('interrupted', 'the server is closing'))
+      await Promise.all(jobs.open().map(({ ended }) => ended))
+    },
+  }
+}
+
+function coming({ items, leftMs }: Installation): HalabError {
+  const names = items.filter(({ state }) => state !== 'done').map(({ name }) => name)
+  const left = leftMs === null ? '' : ` (${leftWords(leftMs)} left)`
+  return new HalabError('programs-coming', `halab is still installing ${names.join(', ')}${left}`, {
+    hint: 'This happens only once. The lab can start when the installation is complete.',
+  })
+}

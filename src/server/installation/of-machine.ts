@@ -1,0 +1,43 @@
+/** The installer for the labs on this machine. */
+import { findKind } from '../../engines/kind/kind-program.ts'
+import { engineSupportOf } from '../../engines/machine.ts'
+import { receivedError } from '../../errors.ts'
+import { partsOfMachine, type OnProgress, type ProgramSource } from '../../toolchain/index.ts'
+import type { ProgramSet } from '../../wire/addons.ts'
+import { createInstaller, type Installer } from './index.ts'
+
+interface MachineOptions {
+  /** The sets of programs that a lab needs besides those of every lab. */
+  readonly setsOf: (lab: string) => Promise<readonly ProgramSet[]>
+  /** Where programs come from on a learner's own machine in a class. */
+  readonly source: ProgramSource | undefined
+  readonly onProgress: OnProgress | undefined
+}
+
+export function installerOfMachine({ setsOf, source, onProgress }: MachineOptions): Installer {
+  return createInstaller({
+    onProgress,
+    parts: {
+      ...partsOfMachine,
+      install: (part, options) => partsOfMachine.install(part, { ...options, source }),
+    },
+    async needsOf({ lab, engine = 'namespaces' }) {
+      const sets = lab === undefined ? [] : await setsOf(lab)
+      // Nodes in containers need no system packages of this machine, and only Linux has other nodes.
+      if (engine === 'kind') return ['programs', ...sets, ...(await missingKind())]
+      return [...(process.platform === 'linux' ? (['packages'] as const) : []), 'programs', ...sets]
+    },
+    async requireSupport({ engine = 'namespaces' }) {
+      const problem = (await engineSupportOf(engine)).find(
+        ({ code }) => code !== 'missing-packages',
+      )
+      if (problem) throw receivedError(problem)
+    },
+  })
+}
+
+const missingKind = (): Promise<readonly ProgramSet[]> =>
+  findKind().then(
+    () => [],
+    () => ['kind'],
+  )
