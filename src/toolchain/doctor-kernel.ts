@@ -4,13 +4,9 @@
  */
 import { fine, wrong, type Finding } from './finding.ts'
 import type { Machine } from './machine.ts'
+import { NO_ROOT_IDS, rootLabIds } from './root-ids.ts'
 import { installCommand, missingPackages } from './system-packages.ts'
 
-/**
- * Runs a command without privileges. If halab runs as root, its labs still run under an unprivileged uid, so the checks
- * must use one, too.
- */
-const AS_NOBODY = ['setpriv', '--reuid=65534', '--regid=65534', '--clear-groups', '--']
 const IN_A_LAB = [
   'unshare',
   '--user',
@@ -32,13 +28,19 @@ const FORBIDDING = [
 const CONTAINER_HINT =
   'If halab runs in a container, start that container with more rights: with Docker, use --security-opt seccomp=unconfined --security-opt systempaths=unconfined.'
 
-function tryInLab(machine: Machine, argv: readonly string[]): Promise<string | null> {
-  return machine.problemOf([...(machine.isRoot ? AS_NOBODY : []), ...IN_A_LAB, ...argv])
+/** If halab runs as root, its labs still run under unprivileged uids, so the checks use one of these, too. */
+async function tryInLab(machine: Machine, argv: readonly string[]): Promise<string | null> {
+  if (!machine.isRoot) return machine.problemOf([...IN_A_LAB, ...argv])
+  const ids = await rootLabIds(machine)
+  if (!ids) return NO_ROOT_IDS.message
+  const asLab = ['setpriv', `--reuid=${ids.first}`, `--regid=${ids.first}`, '--clear-groups', '--']
+  return machine.problemOf([...asLab, ...IN_A_LAB, ...argv])
 }
 
 export async function checkNamespaces(machine: Machine): Promise<Finding> {
   const problem = await tryInLab(machine, ['true'])
   if (problem === null) return fine('Ordinary users can create namespaces')
+  if (problem === NO_ROOT_IDS.message) return wrong(problem, NO_ROOT_IDS.hint)
   for (const { name, value, mend } of FORBIDDING) {
     const found = await machine.read(`/proc/sys/${name.replaceAll('.', '/')}`)
     if (found?.trim() === value)

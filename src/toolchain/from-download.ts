@@ -91,7 +91,9 @@ async function extract(archive: string, member: string, folder: string): Promise
   const depth = member.split('/').length - 1
   const file = join(folder, member.slice(member.lastIndexOf('/') + 1))
   try {
-    await run('tar', ['-xzf', archive, '-C', folder, `--strip-components=${depth}`, member])
+    // As root, tar would give the file to the packager's uid, which does not exist in an unprivileged container.
+    const options = ['--no-same-owner', `--strip-components=${depth}`]
+    await run('tar', ['-xzf', archive, '-C', folder, ...options, member])
   } catch (error) {
     const full = String(error).includes('No space left') && { code: 'ENOSPC' }
     throw (

@@ -6,6 +6,7 @@ import { checkoutDir } from '../paths.ts'
 import { fine, wrong, type Finding } from './finding.ts'
 import { LAB_IDS } from './limits.ts'
 import type { Machine } from './machine.ts'
+import { NO_ROOT_IDS, rootLabIds } from './root-ids.ts'
 import { installCommand, missingPackages } from './system-packages.ts'
 
 /** A uid and a gid of this machine that belong to no account. */
@@ -52,7 +53,10 @@ export async function labIds(machine: Machine): Promise<readonly LabIds[]> {
 
 /** Returns why labs of this user cannot have users of their own, with a hint; `ok` if they can. */
 export async function checkLabUsers(machine: Machine): Promise<Finding> {
-  if (machine.isRoot) return fine('Each lab runs under a user of its own')
+  if (machine.isRoot)
+    return (await rootLabIds(machine))
+      ? fine('Each lab runs under a user of its own')
+      : wrong(NO_ROOT_IDS.message, NO_ROOT_IDS.hint)
   const missing = missingPackages(['class'], machine.exists)
   const [ids] = await labIds(machine)
   const commands = [

@@ -83,3 +83,15 @@ export const SERVER_PORT = 4321
  * fewer than `least` does not count, because it may have been made for another purpose.
  */
 export const LAB_IDS = { first: 100_000, count: 65_536, least: 4096 } as const
+/**
+ * Ids that root gives to labs, the best range first. Distributions do not use the first one: systemd's dynamic users end
+ * at 65519, and subordinate uids rarely reach it. The second is for containers with 65,536 ids. It is far above the first
+ * accounts, and below what Debian and systemd reserve. Fewer than `least` ids are not enough for a class.
+ */
+export const ROOT_LAB_IDS = {
+  ranges: [
+    { first: 1_700_000_000, count: 100_000_000 },
+    { first: 40_000, count: 20_000 },
+  ],
+  least: 1000,
+} as const

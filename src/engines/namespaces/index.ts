@@ -2,6 +2,7 @@
  * Engine `namespaces`: every node is a rootless sandbox. The engine runs inside the namespaces that `enter.sh` has
  * created.
  */
+import { existsSync } from 'node:fs'
 import { copyFile, mkdir, readdir, rm, symlink } from 'node:fs/promises'
 import { networkInterfaces } from 'node:os'
 import links from '../../agent/programs/links.json' with { type: 'json' }
@@ -144,6 +145,16 @@ async function installPrograms(): Promise<void> {
   for (const [program, names] of Object.entries(links))
     for (const name of names)
       await symlink(program, `${paths.programs}/${name}`).catch(() => undefined)
+  await copyCurl()
+}
+
+/**
+ * From Ubuntu 25.10 on, AppArmor does not let /usr/bin/curl read certificates such as /etc/kubernetes/pki/ca.crt. Its
+ * profile applies to that path only, so nodes get a copy. A curl in /usr/local/bin has no profile, and is not hidden.
+ */
+async function copyCurl(): Promise<void> {
+  if (existsSync('/usr/bin/curl') && !existsSync('/usr/local/bin/curl'))
+    await copyFile('/usr/bin/curl', `${paths.programs}/curl`)
 }
 
 /**

@@ -9,6 +9,8 @@ import { runtimeDir } from '../../paths.ts'
 import {
   checkLabUsers,
   labIds,
+  NO_ROOT_IDS,
+  rootLabIds,
   thisMachine,
   type LabIds,
   type Machine,
@@ -36,7 +38,7 @@ export async function requireSeparateLabs(
 
 /** Set once a check has shown that labs can have users. They then get one even if the machine is too busy to check. */
 let canSeparate = false
-/** Place of the last lab's ids among those of `labIds`. Labs that start at the same time must not get the same ids. */
+/** Place of the last lab's ids among all ids for labs. Labs that start at the same time must not get the same ids. */
 let last: number | undefined
 
 /**
@@ -55,6 +57,21 @@ export async function freeLabIds(): Promise<LabIds | undefined> {
     if (ids && !taken.has(ids.uid)) return ids
   }
   return undefined
+}
+
+/** Returns a uid that no running lab and no account has, if root runs halab. Throws `no-lab-ids`. */
+export async function freeRootUid(): Promise<number> {
+  const machine = thisMachine()
+  const { first, count } = (await rootLabIds(machine)) ?? { first: 0, count: 0 }
+  const taken = await ownersOfRuns()
+  for (const line of (await machine.read('/etc/passwd'))?.split('\n') ?? [])
+    taken.add(Number(line.split(':')[2]))
+  last ??= Math.floor(Math.random() * count)
+  for (let tries = 0; tries < count; tries += 1) {
+    last = (last + 1) % count
+    if (!taken.has(first + last)) return first + last
+  }
+  throw new HalabError('no-lab-ids', NO_ROOT_IDS.message, { hint: NO_ROOT_IDS.hint })
 }
 
 async function ownersOfRuns(): Promise<Set<number | undefined>> {

@@ -12,7 +12,7 @@ import { HalabError } from '../../errors.ts'
 import { checkoutDir } from '../../paths.ts'
 import { thisMachine, type SetFolders } from '../../toolchain/index.ts'
 import { createGroup } from './control-group.ts'
-import { ENTER, environmentOf, freeLabIds } from './lab-user.ts'
+import { ENTER, environmentOf, freeLabIds, freeRootUid } from './lab-user.ts'
 import { LAB_LIMITS } from './limits.ts'
 import { demandOwnModules } from './own-modules.ts'
 import { paths } from './paths.ts'
@@ -94,7 +94,7 @@ async function userOf({ run, archive, hasLearner }: LaunchFolders): Promise<Node
     return ids ? environmentOf(ids) : {}
   }
   demandReadable()
-  const uid = labUid()
+  const uid = await freeRootUid()
   for (const path of [run, archive, join(run, 'run.json')]) await chown(path, uid, uid)
   return { HALAB_L_UID: String(uid) }
 }
@@ -140,12 +140,4 @@ function linkerdMount(): readonly string[] {
   } catch {
     return []
   }
-}
-
-/**
- * Chooses a uid from a high range that distributions do not use. systemd's dynamic users end at 65519. Subordinate uids
- * (/etc/subuid) begin at 100000, but rarely reach this range.
- */
-function labUid(): number {
-  return 1_700_000_000 + Math.floor(Math.random() * 100_000_000)
 }
