@@ -1,7 +1,12 @@
+import { execFileSync } from 'node:child_process'
+import { once } from 'node:events'
 import { mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises'
+import { createSecureServer } from 'node:http2'
+import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { getCACertificates, setDefaultCACertificates } from 'node:tls'
+import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest'
 import { downloadVerified, fetchText, isUnreachable } from './download.ts'
 import { sha256, startPublisher, type Publisher } from './testing/publisher.ts'
 
@@ -36,6 +41,28 @@ test('a valid file arrives complete, and its progress is reported', async () => 
   })
   expect(body.equals(await readFile(part))).toBe(true)
   expect(seen.at(-1)).toEqual([body.length, body.length])
+})
+
+test('a publisher that offers HTTP/2 is asked over HTTP/1.1, which is much faster here', async () => {
+  const pem = join(folder, 'publisher.pem')
+  execFileSync(
+    'openssl',
+    [
+      ...['req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:prime256v1', '-nodes'],
+      ...['-keyout', `${pem}.key`, '-out', pem, '-days', '2', '-subj', '/CN=publisher'],
+      ...['-addext', 'subjectAltName=IP:127.0.0.1'],
+    ],
+    { stdio: 'ignore' },
+  )
+  const [cert, key] = [await readFile(pem, 'utf8'), await readFile(`${pem}.key`)]
+  setDefaultCACertificates([...getCACertificates(), cert])
+  const server = createSecureServer({ cert, key, allowHTTP1: true }, (request, response) =>
+    response.end(request.httpVersion),
+  )
+  onTestFinished(() => void server.close())
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  const { port } = server.address() as AddressInfo
+  expect(await fetchText(`https://127.0.0.1:${port}/`)).toBe('1.1')
 })
 
 test('a corrupt file is an error, and none of it is kept', async () => {

@@ -39,6 +39,8 @@ async function loadClient(timeout: number) {
   trustTheMachine()
   const dispatcher = new EnvHttpProxyAgent({
     connect: { timeout },
+    // undici's window for HTTP/2 has 256 KiB, which allows only 3 MB/s if a round trip takes 80 ms.
+    allowH2: false,
     headersTimeout: HEADERS_TIMEOUT_MS,
     bodyTimeout: STALL_TIMEOUT_MS,
   })
