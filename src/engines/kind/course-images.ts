@@ -51,11 +51,26 @@ export async function loadCourseImages(
     const archive = join(folder, 'web.tar')
     await docker(['save', '-o', archive, ...WEB], { signal })
     const input = await readFile(archive)
-    const load = ['ctr', '-n', 'k8s.io', 'images', 'import', '--digests', '-']
+    const load = ['ctr', '-n', 'k8s.io', 'images', 'import', '--digests']
     await Promise.all(
-      containers.map((container) => docker(['exec', '-i', container, ...load], { input, signal })),
+      containers.map(async (container) => {
+        const snapshotter = await snapshotterFlag(container, signal)
+        await docker(['exec', '-i', container, ...load, ...snapshotter, '-'], { input, signal })
+      }),
     )
   } finally {
     await rm(folder, { recursive: true, force: true })
   }
+}
+
+/**
+ * `ctr` unpacks images for overlayfs unless it is told otherwise. On ZFS, on FUSE and in some rootless engines, kind's
+ * nodes write another snapshotter into containerd's configuration when they start.
+ */
+async function snapshotterFlag(container: string, signal: AbortSignal): Promise<readonly string[]> {
+  const read = ['exec', container, 'cat', '/etc/containerd/config.toml']
+  // Without this file, containerd uses overlayfs, too.
+  const config = await docker(read, { signal }).catch(() => '')
+  const name = /^\s*snapshotter\s*=\s*["']([\w-]+)["']/m.exec(config)?.[1] ?? 'overlayfs'
+  return name === 'overlayfs' ? [] : [`--snapshotter=${name}`]
 }

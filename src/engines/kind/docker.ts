@@ -72,15 +72,19 @@ export function docker(args: readonly string[], options: DockerOptions = {}): Pr
   })
 }
 
+/** What the commands print if their engine is stopped. The second text is that of Docker 29. */
+const STOPPED =
+  /cannot connect to the docker daemon|failed to connect to the docker api|connection refused|is the docker daemon running/i
+
+export function notRunning(): HalabError {
+  const message = `${engineCommand()} cannot connect to a running engine`
+  return new HalabError('engine-not-running', message, {
+    hint: 'start Docker (Docker Desktop, `systemctl start docker`), or set DOCKER_HOST',
+  })
+}
+
 function refusal(command: string, args: readonly string[], said: string): HalabError {
-  if (
-    /cannot connect to the docker daemon|connection refused|is the docker daemon running/i.test(
-      said,
-    )
-  )
-    return new HalabError('engine-not-running', `${command} cannot connect to a running engine`, {
-      hint: 'start Docker (Docker Desktop, `systemctl start docker`), or set DOCKER_HOST',
-    })
+  if (STOPPED.test(said)) return notRunning()
   return new HalabError(
     'engine-command',
     `${command} ${args.slice(0, 2).join(' ')} failed: ${said.slice(-600) || 'no answer in time'}`,

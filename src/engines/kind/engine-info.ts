@@ -1,5 +1,5 @@
 /** Information about the machine that runs the containers, which may not be this machine. */
-import { docker, type DockerOptions, engineCommand } from './docker.ts'
+import { docker, type DockerOptions, engineCommand, notRunning } from './docker.ts'
 
 export interface EngineInfo {
   readonly version: string
@@ -21,6 +21,8 @@ const FORMATS = {
 export async function engineInfo(options: DockerOptions = {}): Promise<EngineInfo> {
   const text = await docker(['info', '--format', FORMATS[engineCommand()]], options)
   const [version = '', cgroups = '', memoryBytes, arch = '', security = ''] = text.trim().split('|')
+  // Without a daemon, `docker info --format` still exits with 0, and prints empty fields.
+  if (version === '') throw notRunning()
   return {
     version,
     cgroups: cgroups.endsWith('1') ? 1 : 2,

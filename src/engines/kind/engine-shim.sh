@@ -49,6 +49,8 @@ while [ "$left" -gt 0 ]; do
   case $word in
   # Leave a lab's containers off when the host restarts.
   --restart=*) word=--restart=no ;;
+  # Behind a proxy, kind exempts only the names that it has chosen itself. Requests for `lb` would go to the proxy.
+  NO_PROXY=* | no_proxy=*) for host in $HALAB_HOSTS; do word=$word,${host%%:*}; done ;;
   # Publish only the balancer's port, because the clients of the API servers are in the lab's network. Let the engine
   # choose a free port, because the port that kind has chosen may be in use by now. kind finds the new port, because it
   # asks the engine for it.

@@ -72,6 +72,17 @@ test('a cluster with one API server also gets a balancer, which is created first
   expect(await calls(run('k-control-plane'))).toHaveLength(1)
 })
 
+test('behind a proxy, a node reaches the names of the lab directly', async () => {
+  const settings = ['HTTPS_PROXY=http://proxy:3128', 'NO_PROXY=corp,.svc', 'no_proxy=corp,.svc']
+  const argv = run('k-control-plane2').toSpliced(1, 0, ...settings.flatMap((each) => ['-e', each]))
+  const [node = []] = await calls(argv)
+  expect(node.filter((word) => /proxy/i.test(word))).toEqual([
+    'HTTPS_PROXY=http://proxy:3128',
+    'NO_PROXY=corp,.svc,lb',
+    'no_proxy=corp,.svc,lb',
+  ])
+})
+
 test('commands for other containers are passed on unchanged', async () => {
   expect(await calls(run('other'))).toEqual([run('other')])
   expect(await calls(['ps', '-a'])).toEqual([['ps', '-a']])

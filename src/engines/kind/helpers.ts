@@ -31,6 +31,8 @@ export async function startHelpers({ lab, spec, image }: Helpers): Promise<void>
     ...['--detach', '--restart', 'no', '--network', clusterName(lab)],
     ...labelsOf(lab).flatMap((label) => ['--label', label]),
     ...hostsOf(spec).flatMap((host) => ['--add-host', host]),
+    // Docker and Podman give the user's proxy to every container, but these two talk only to the lab.
+    ...['--env', 'NO_PROXY=*', '--env', 'no_proxy=*'],
   ]
   const command = ['--entrypoint', REAPER[0] ?? '', image, ...REAPER.slice(1)]
   const [workstation] = ofRole(spec.topology, 'workstation')
