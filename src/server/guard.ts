@@ -34,7 +34,7 @@ export function guard(visit: RequestInfo, addresses: readonly Address[]): void {
   const here = addresses.find(({ host }) => host === headers.host)
   if (!here) {
     throw new HalabError('bad-host', 'This server does not answer to that host name', {
-      hint: `Use ${addresses[0]?.origin ?? 'the printed address'}.`,
+      hint: hostHint(addresses[0]?.origin ?? 'the printed address'),
     })
   }
   const changes = kind === 'upgrade' || !SAFE_METHODS.has(method)
@@ -44,6 +44,12 @@ export function guard(visit: RequestInfo, addresses: readonly Address[]): void {
   }
   if (area === 'api') checkFetchSite(headers['sec-fetch-site'], changes)
   if (kind === 'request' && changes) checkContentType(headers['content-type'])
+}
+
+/** An https origin belongs to a proxy, and by default nginx and Apache replace the name that the browser has used. */
+function hostHint(origin: string): string {
+  if (!origin.startsWith('https:')) return `Use ${origin}.`
+  return `Use ${origin}. If you did, the proxy in front of halab has to pass on the Host header and WebSocket upgrades, as docs/proxy/nginx.conf does.`
 }
 
 /**

@@ -86,3 +86,13 @@ test.each(PROXIES)(
   },
   60_000,
 )
+
+test('behind nginx with its default headers, the refusal says what the proxy has to pass on', async () => {
+  const port = await freePort()
+  await using fixture = await startFixture({ publicOrigin: `https://localhost:${port}` })
+  const withDefaults = (config: string) => config.replaceAll(/proxy_set_header .*/g, '')
+  await using proxy = await startProxy('nginx', port, fixture.server.port, withDefaults)
+  const { status, text } = await browser(port, proxy.certificate).ask('GET', '/')
+  expect(status).toBe(403)
+  expect(text).toContain('pass on the Host header and WebSocket upgrades')
+})

@@ -27,8 +27,16 @@ export async function freePort(): Promise<number> {
   return port
 }
 
-/** Starts a proxy on `port`, which passes everything on to `target`, the port of a halab server. */
-export async function startProxy(name: ProxyName, port: number, target: number): Promise<Proxy> {
+/**
+ * Starts a proxy on `port`, which passes everything on to `target`, the port of a halab server. `edit` changes the
+ * configuration of the documentation.
+ */
+export async function startProxy(
+  name: ProxyName,
+  port: number,
+  target: number,
+  edit = (config: string): string => config,
+): Promise<Proxy> {
   const folder = await mkdtemp(join(tmpdir(), 'halab-proxy-'))
   const [key, certificate] = [join(folder, 'key.pem'), join(folder, 'certificate.pem')]
   await promisify(execFile)('openssl', [
@@ -36,7 +44,7 @@ export async function startProxy(name: ProxyName, port: number, target: number):
     ...['-keyout', key, '-out', certificate, '-days', '2', '-subj', '/CN=localhost'],
     ...['-addext', 'subjectAltName=DNS:localhost'],
   ])
-  const argv = await COMMANDS[name]({ folder, key, certificate, port, target })
+  const argv = await COMMANDS[name]({ folder, key, certificate, port, target, edit })
   const child = spawn(name, argv, {
     stdio: ['ignore', 'ignore', 'pipe'],
     env: { ...process.env, HOME: folder, XDG_DATA_HOME: folder, XDG_CONFIG_HOME: folder },
@@ -72,12 +80,13 @@ interface Place {
   readonly certificate: string
   readonly port: number
   readonly target: number
+  readonly edit: (config: string) => string
 }
 
 /** Write the configuration of the documentation with the names and ports of the test, and return the arguments. */
 const COMMANDS: Readonly<Record<ProxyName, (place: Place) => Promise<readonly string[]>>> = {
-  async nginx({ folder, key, certificate, port, target }) {
-    const site = replaced(await documented('nginx.conf'), {
+  async nginx({ folder, key, certificate, port, target, edit }) {
+    const site = replaced(edit(await documented('nginx.conf')), {
       'listen 443 ssl': `listen 127.0.0.1:${port} ssl`,
       'server_name course.example.org': 'server_name localhost',
       '/etc/letsencrypt/live/course.example.org/fullchain.pem': certificate,
@@ -94,8 +103,8 @@ const COMMANDS: Readonly<Record<ProxyName, (place: Place) => Promise<readonly st
     await writeFile(file, all)
     return ['-c', file, '-p', folder, '-e', 'stderr']
   },
-  async caddy({ folder, key, certificate, port, target }) {
-    const site = replaced(await documented('Caddyfile'), {
+  async caddy({ folder, key, certificate, port, target, edit }) {
+    const site = replaced(edit(await documented('Caddyfile')), {
       'course.example.org {': `https://localhost:${port} {\n\tbind 127.0.0.1\n\ttls ${certificate} ${key}`,
       '127.0.0.1:4321': `127.0.0.1:${target}`,
     })
