@@ -1,8 +1,10 @@
 /** Clicks every button of a lesson and its lab. Each button must be reachable, and must do what its name says. */
 import type { Page } from '@playwright/test'
+import type { Installation } from '../src/wire/installation.ts'
 import { newButtons, press, type SeenButton } from './support/buttons.ts'
 import type { FakeAgent } from './support/fake-agent.ts'
 import { leaseOf, openFakeLab } from './support/fake-lab.ts'
+import { endLab } from './support/lab.ts'
 import { expect, test } from './support/test.ts'
 
 // Traces are off: a screenshot of every click takes longer than the clicks, and the names of the steps already show
@@ -188,6 +190,20 @@ const DEEDS: readonly (readonly [name: RegExp, deed: Deed])[] = [
   [/^Tasks/, selects],
   [/^The lab’s nodes are processes$/, reveals],
   [/^Start lab$/, asks(/^start$/)],
+  [
+    /^Try again$/,
+    async (it, { page }) => {
+      await press(it)
+      await expect(page.locator('.head-state')).toHaveText('installing…')
+    },
+  ],
+  [
+    /^Stop waiting$/,
+    async (it, { page }) => {
+      await press(it)
+      await expect(page.getByRole('button', { name: 'Start lab' })).toBeVisible()
+    },
+  ],
 ]
 const rankOf = ({ name }: SeenButton) => DEEDS.findIndex(([fits]) => fits.test(name))
 
@@ -249,6 +265,40 @@ for (const width of [1440, 1024, 390])
     await pressAll({ page, lab }, pressed)
     expect(pressed).toContain('Start lab')
   })
+
+test('every button of a failed installation works on a small screen', async ({
+  page,
+  halab,
+  complaints,
+}) => {
+  await page.setViewportSize({ width: 390, height: 844 })
+  const error = { code: 'install-failed', message: 'Go is not installed' }
+  const items = [{ name: 'etcd', state: 'waiting', text: '', share: null }] as const
+  let json: Installation = { state: 'failed', items, leftMs: null, note: null, error }
+  const lab = await openFakeLab(page, await halab.link('/start/welcome/'), {
+    topology: { controlPlanes: 1, workers: 0, etcd: 'stacked', balancers: 1 },
+  })
+  await page.getByRole('button', { name: 'Lab', exact: true }).click()
+  await endLab(page)
+  await page.route('**/api/runs', (route) =>
+    route.request().method() === 'POST'
+      ? route.fulfill({ status: 409, json: { error } })
+      : route.fallback(),
+  )
+  await page.route('**/api/labs/tour/installation*', (route) => {
+    if (route.request().method() === 'POST') json = { ...json, state: 'installing', error: null }
+    return route.fulfill({ json })
+  })
+  // The test above clicks the buttons that are there so far.
+  const pressed = new Set((await everywhere(page)).map(({ name }) => name))
+  await page.getByRole('button', { name: 'Lab', exact: true }).click()
+  await page.getByRole('button', { name: 'Start lab' }).click()
+  await expect(page.locator('lab-installing').getByRole('alert')).toBeVisible()
+  await pressAll({ page, lab }, pressed)
+  expect([...pressed]).toEqual(expect.arrayContaining(['Try again', 'Stop waiting']))
+  // The browser reports each refused request in its console.
+  complaints.length = 0
+})
 
 async function openWindow(it: SeenButton, page: Page) {
   const opened = page.waitForEvent('popup')

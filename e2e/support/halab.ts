@@ -8,6 +8,7 @@ import { createInterface } from 'node:readline'
 import { setTimeout as delay } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { execa } from 'execa'
+import { resolveToolchain } from '../../src/toolchain/index.ts'
 
 const PROGRAM = fileURLToPath(new URL('../../halab', import.meta.url))
 
@@ -33,13 +34,19 @@ interface HalabOptions {
   readonly publicOrigin?: string
   /** Folder of a course to serve instead of halab's. */
   readonly course?: string
+  /** Further environment variables. */
+  readonly env?: NodeJS.ProcessEnv
 }
 
 /** Starts halab. It starts no labs in advance, because these would slow down most tests. */
-export async function startHalab({ publicOrigin, course }: HalabOptions = {}): Promise<Halab> {
+export async function startHalab(options: HalabOptions = {}): Promise<Halab> {
+  const { publicOrigin, course, env: given } = options
+  // The server would install the programs in the background, and the first tests would run out of time.
+  await resolveToolchain()
   const folder = await mkdtemp(join(tmpdir(), 'halab-e2e-'))
   const env = {
     ...process.env,
+    ...given,
     // These tests must not depend on the container engine of this machine, so they get an address without one.
     DOCKER_HOST: 'unix:///nowhere/docker.sock',
     HALAB_STATE: join(folder, 'state'),

@@ -62,7 +62,7 @@ export function createInstaller(options: InstallerOptions): Installer {
   const { parts, needsOf, requireSupport, onProgress = () => {} } = options
   const closing = new AbortController()
   const estimate = createEstimate(availableParallelism())
-  const reported = new WeakSet<Job>()
+  const reported = new WeakSet<ErrorBody>()
   const jobs = createJobs({
     install: (part, given) => parts.install(part, given),
     closing: closing.signal,
@@ -85,8 +85,7 @@ export function createInstaller(options: InstallerOptions): Installer {
       wanted.map(async (part, i) => ({ part, job: copies[i], pieces: await parts.piecesOf(part) })),
     )
   }
-  const awaited = async (wanted: readonly Part[]) =>
-    (await see(wanted)).filter(isAwaited).map(({ part }) => part)
+  const awaited = async (wanted: readonly Part[]) => (await see(wanted)).filter(isAwaited)
 
   async function statusOf(needs: readonly Part[]): Promise<Installation> {
     const line = jobs.open().flatMap(({ part }) => (part === 'packages' ? [] : [part]))
@@ -107,25 +106,26 @@ export function createInstaller(options: InstallerOptions): Installer {
     status: async (lab) => statusOf(await needsOf(lab)),
     async begin(lab) {
       const needs = await needsOf(lab)
-      for (const part of await awaited(needs)) if (!jobs.of(part)?.error) jobs.start(part)
+      for (const { part, job } of await awaited(needs))
+        if (!isOpen(job) && !job?.error) jobs.start(part)
       const status = await statusOf(needs)
       return status.state === 'ready' ? null : (status.error ?? coming(status).toJSON())
     },
     async retry(lab) {
-      for (const part of await awaited(await needsOf(lab)))
-        if (jobs.of(part)?.error) jobs.start(part)
+      for (const { part, job } of await awaited(await needsOf(lab)))
+        if (job?.error) jobs.start(part)
     },
     async demand(lab) {
       const needs = await needsOf(lab)
       const missing = await awaited(needs)
       if (missing.length === 0) return
       await requireSupport(lab)
-      const isDue = (job: Job | undefined) => (job?.error ? reported.has(job) : !isOpen(job))
-      await waitBriefly(missing.filter((part) => isDue(jobs.of(part))).map(jobs.start))
+      const due = missing.filter(({ job }) => (job?.error ? reported.has(job.error) : !isOpen(job)))
+      await waitBriefly(due.map(({ part }) => jobs.start(part)))
       const status = await statusOf(needs)
       if (status.state === 'ready') return
       if (!status.error) throw coming(status)
-      for (const job of missing.map(jobs.of)) if (job?.error) reported.add(job)
+      for (const job of needs.map(jobs.of)) if (job?.error) reported.add(job.error)
       throw new HalabError('install-failed', status.error.message, { hint: status.error.hint })
     },
     async install(lab) {

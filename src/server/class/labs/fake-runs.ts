@@ -29,7 +29,7 @@ interface FakeLab {
   readonly news: EventEmitter
 }
 
-export function fakeRuns(): FakeRuns {
+export function fakeRuns(installer?: Runs['installer']): FakeRuns {
   const labs = new Map<string, FakeLab>()
   const asked: string[] = []
   let count = 0
@@ -93,6 +93,7 @@ export function fakeRuns(): FakeRuns {
       bootOne(next)
     },
     runs: {
+      ...(installer && { installer }),
       async launch({ lab, pool }) {
         if (fake.refusal) throw fake.refusal
         const name = `${lab}-${(count += 1)}`

@@ -4,6 +4,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { HalabError } from '../../../errors.ts'
+import type { Installer } from '../../installation/index.ts'
+import { fakeInstallation } from '../../installation/testing.ts'
 import { createLabOwners } from '../../people/lab-owners.ts'
 import { OWNER } from '../../people/person.ts'
 import { createStore } from '../../store/database.ts'
@@ -55,10 +57,10 @@ function serve(folder: string, fake: ReturnType<typeof fakeRuns>, cores: number)
   return { classes, classroom, joining, labs, labOwners, machine, close }
 }
 
-function open(cores = 4) {
+function open(cores = 4, installer?: Installer) {
   const folder = mkdtempSync(join(tmpdir(), 'halab-t-class-labs-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
-  const fake = fakeRuns()
+  const fake = fakeRuns(installer)
   const server = serve(folder, fake, cores)
   const { id, code } = server.classroom.open({ title: 'HA day', seats: 5 })
   return {
@@ -89,6 +91,34 @@ test('labs start in advance, as many at a time as the machine can handle, and ar
   await look()
   expect(state()).toMatchObject({ ready: { tour: 3 }, starting: 0 })
   expect(fake.in('paused')).toHaveLength(3)
+})
+
+test('a lab whose programs are being installed waits, and does not hold up other labs', async () => {
+  const { installer, finish } = fakeInstallation({ quorum: ['helm'] }, [])
+  const { fake, labs, join, record, state } = open(2, installer)
+  fake.isFast = true
+  await labs.order(record(), 'quorum', 2)
+  expect(state()).toMatchObject({ starting: 0, trouble: { code: 'programs-coming' } })
+  const [ann, ben] = [join('Ann'), join('Ben')]
+  expect((await refusal(labs.start({ lab: 'quorum' }, ann))).code).toBe('programs-coming')
+  expect((await labs.start({ lab: 'tour' }, ben)).lab).toBe('tour')
+
+  finish('helm')
+  await look()
+  await look()
+  expect(state()).toMatchObject({ ready: { quorum: 2 }, trouble: null })
+  expect((await labs.start({ lab: 'quorum' }, ann)).state).toBe('ready')
+})
+
+test('staff see a failed installation, and a new order repeats it', async () => {
+  const { installer, finish, begun } = fakeInstallation({ quorum: ['helm'] }, [])
+  const { labs, record, state } = open(2, installer)
+  await labs.order(record(), 'quorum', 2)
+  finish('helm', new HalabError('build-failed', 'Go could not build helm'))
+  await passes(2 * LAB_LIMITS.retryMs)
+  expect([state().trouble?.code, begun]).toEqual(['build-failed', ['helm']])
+  await labs.order(record(), 'quorum', 2)
+  expect([state().trouble?.code, begun]).toEqual(['programs-coming', ['helm', 'helm']])
 })
 
 test('without a number, there is one lab for each seat', async () => {

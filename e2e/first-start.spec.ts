@@ -1,0 +1,53 @@
+/** The first start on a machine: the course is served while the programs for labs are still missing. */
+import { freshMachine, PACKAGES } from './support/fresh-machine.ts'
+import { type Halab, startHalab } from './support/halab.ts'
+import { expect, expectAccessible, test } from './support/test.ts'
+
+async function served(env: NodeJS.ProcessEnv): Promise<Halab & AsyncDisposable> {
+  const halab = await startHalab({ env })
+  return { ...halab, [Symbol.asyncDispose]: () => halab.stop() }
+}
+
+test('the course can be used at once, and a lab starts by itself when its programs are there', async ({
+  page,
+  complaints,
+}) => {
+  test.setTimeout(600_000)
+  await using machine = await freshMachine()
+  await using halab = await served(machine.env)
+
+  await page.goto(await halab.link('/'))
+  const replay = page.locator('.hero .replay')
+  await replay.getByRole('button', { name: 'Play' }).click()
+  await expect(replay.getByLabel('Time in the recording')).not.toHaveValue('0')
+  await replay.getByRole('button', { name: 'Pause' }).click()
+
+  // The reader asks for the lab in the list of lessons, and then opens its lesson.
+  const row = page.locator('.course li').filter({ hasText: 'Welcome' })
+  await row.getByRole('button', { name: /^Start lab/ }).click()
+  await expect(row.getByRole('status')).toHaveText(/^The installation failed/)
+  await row.getByRole('link').first().click()
+  const panel = page.locator('lab-installing')
+  await expect(panel.getByRole('alert')).toContainText('Go could not build etcd')
+  await expect(panel.getByRole('alert')).toContainText('connect to the network and try again')
+  await expectAccessible(page)
+
+  await machine.connect()
+  await panel.getByRole('button', { name: 'Try again' }).click()
+  await expect(panel.locator('[data-state=now]')).toHaveText(`etcd${PACKAGES} packages compiled`)
+  await expect(panel.locator('[data-state=waiting]')).toHaveText([/^etcdctl/, /^etcdutl/])
+  await expect(panel.getByRole('progressbar', { name: 'etcd' })).toHaveAttribute(
+    'value',
+    /^0\.[1-8]/,
+  )
+  await expect(panel.getByRole('status')).toContainText(/will take .*minute/)
+  await expect(panel).toContainText('was answered with 404: building with go1.26.0 instead')
+  await expect(panel.getByRole('alert')).toBeHidden()
+  await expectAccessible(page)
+
+  await machine.finish()
+  await expect(page.locator('.head-state')).toHaveText(/^ready in /, { timeout: 300_000 })
+  // The browser reports each refused request in its console.
+  expect(complaints.splice(0).filter((each) => !each.includes('409'))).toEqual([])
+  await page.close()
+})

@@ -1,0 +1,26 @@
+import { expect, onTestFinished, test, vi } from 'vitest'
+import { fakeRuns } from '../class/labs/fake-runs.ts'
+import { fakeInstallation } from '../installation/testing.ts'
+import { createPool } from './index.ts'
+import { POOL_LIMITS } from './limits.ts'
+
+test('the pool installs the programs of the open lesson, and starts its lab only then', async () => {
+  vi.useFakeTimers()
+  onTestFinished(() => void vi.useRealTimers())
+  const { installer, begun, finish } = fakeInstallation({ charts: ['helm'] }, [])
+  const fake = fakeRuns(installer)
+  await using pool = createPool({
+    ...{ size: 1, runs: fake.runs, course: [{ id: 'helm', lab: 'charts' }], lesson: 'helm' },
+    freeBytes: async () => 64 * 2 ** 30,
+    isOff: () => false,
+    passed: () => [],
+    warn: (_error, what) => expect.fail(what),
+  })
+  await vi.advanceTimersByTimeAsync(POOL_LIMITS.settleMs + 2 * POOL_LIMITS.lookEveryMs)
+  expect([begun, fake.all]).toEqual([['helm'], []])
+  expect(await pool.claim({ lab: 'charts' })).toBeUndefined()
+
+  finish('helm')
+  await vi.advanceTimersByTimeAsync(POOL_LIMITS.lookEveryMs)
+  expect(fake.all).toMatchObject([{ lab: 'charts' }])
+})
