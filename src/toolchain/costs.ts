@@ -1,4 +1,5 @@
 /** What it takes to download or build each program. Only estimates of the remaining time depend on these figures. */
+import { programSets } from './versions.ts'
 
 export interface Cost {
   /** Size of the download. Programs that come in one archive share its size. */
@@ -21,13 +22,23 @@ const COSTS: Readonly<Record<string, Cost>> = {
   etcd: { megabytes: 10, buildSeconds: 30, packages: 336 },
   etcdctl: { megabytes: 7, buildSeconds: 2, packages: 18 },
   etcdutl: { megabytes: 7, buildSeconds: 1, packages: 3 },
-  coredns: { megabytes: 22, buildSeconds: 156, packages: 1400 },
+  coredns: { megabytes: 22, buildSeconds: 156, packages: 1054 },
+  kind: { megabytes: 11, buildSeconds: 8, packages: 81 },
 }
 
-/** For programs that are not in the table. */
-const USUAL: Cost = { megabytes: 20, buildSeconds: 60, packages: 400 }
+/**
+ * Guesses for programs that were not measured. The first program of a set compiles Kubernetes' client libraries, as
+ * CoreDNS does. The others find these in Go's cache.
+ */
+const FIRST_OF_SET: Cost = { megabytes: 20, buildSeconds: 150, packages: 1100 }
+const LATER: Cost = { megabytes: 20, buildSeconds: 20, packages: 100 }
 
-export const costOf = (program: string): Cost => COSTS[program] ?? USUAL
+export function costOf(program: string): Cost {
+  const isFirst = Object.values(programSets).some(
+    ({ binaries }) => Object.keys(binaries)[0] === program,
+  )
+  return COSTS[program] ?? (isFirst ? FIRST_OF_SET : LATER)
+}
 
 /** The part of a build in which Go compiles. It links the program in the rest, and prints nothing about that. */
 const COMPILING = 0.9

@@ -55,7 +55,7 @@ test('packages and programs are installed side by side, then the sets of the fir
   expect(await installer.status(tour)).toMatchObject({ state: 'ready' })
   finish('helm')
   await installed
-  expect(notes.at(-1)).toBe('Everything that the first lab needs is installed.')
+  expect(notes).toEqual(['Installed: the programs of every lab.', 'Installed: helm.'])
 })
 
 test('an early request gets the progress and an estimate, and nothing is installed twice', async () => {

@@ -72,9 +72,12 @@ export function createInstaller(options: InstallerOptions): Installer {
       const isSecond = part === 'packages' && jobs.open().length > 1
       if (!isSecond || progress.state !== 'going') onProgress(progress)
     },
-    onFailure({ message, hint }) {
-      note(onProgress, hint ? `${message}\n  ${hint}` : message)
-      note(onProgress, 'The lessons can be read meanwhile. To try again, start a lab on the page.')
+    onEnd({ part, error, hasWorked }) {
+      if (error) {
+        note(onProgress, error.hint ? `${error.message}\n  ${error.hint}` : error.message)
+        note(onProgress, 'The course is still served. To try again, start a lab on the page.')
+      } else if (hasWorked && part !== 'packages')
+        note(onProgress, `Installed: ${part === 'programs' ? 'the programs of every lab' : part}.`)
     },
   })
 
@@ -129,12 +132,7 @@ export function createInstaller(options: InstallerOptions): Installer {
       throw new HalabError('install-failed', status.error.message, { hint: status.error.hint })
     },
     async install(lab) {
-      const needs = await needsOf(lab)
-      const begun = needs.map(jobs.start)
-      await Promise.all(begun.map(({ ended }) => ended))
-      const isNews = begun.some(({ hasWorked }) => hasWorked) && !closing.signal.aborted
-      if (isNews && (await awaited(needs)).length === 0)
-        note(onProgress, 'Everything that the first lab needs is installed.')
+      await Promise.all((await needsOf(lab)).map((part) => jobs.start(part).ended))
     },
     async [Symbol.asyncDispose]() {
       closing.abort(new HalabError('interrupted', 'the server is closing'))

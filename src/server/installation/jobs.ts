@@ -33,13 +33,14 @@ interface JobsOptions {
   /** Interrupts all jobs. */
   readonly closing: AbortSignal
   readonly onProgress: (progress: Progress, part: Part) => void
-  readonly onFailure: (error: ErrorBody) => void
+  /** Called when a job has succeeded or failed, unless it was interrupted. */
+  readonly onEnd: (job: Job) => void
 }
 
 export const isOpen = (job: Job | undefined): boolean =>
   job?.state === 'waiting' || job?.state === 'running'
 
-export function createJobs({ install, closing, onProgress, onFailure }: JobsOptions): Jobs {
+export function createJobs({ install, closing, onProgress, onEnd }: JobsOptions): Jobs {
   const jobs = new Map<Part, Job>()
   let turn = Promise.resolve()
 
@@ -48,7 +49,7 @@ export function createJobs({ install, closing, onProgress, onFailure }: JobsOpti
       const { state, text } = progress
       if (state === 'note') job.note = text
       else job.step = state === 'begin' || state === 'going' ? progress : undefined
-      job.hasWorked = true
+      if (state === 'begin') job.hasWorked = true
       onProgress(progress, job.part)
     }
     try {
@@ -59,8 +60,8 @@ export function createJobs({ install, closing, onProgress, onFailure }: JobsOpti
     } catch (error) {
       job.state = 'failed'
       job.error = errorBody(error)
-      if (!closing.aborted) onFailure(job.error)
     }
+    if (!closing.aborted) onEnd(job)
   }
 
   return {

@@ -61,7 +61,7 @@ class LabInstalling extends HTMLElement {
     const repair =
       person?.role === 'learner'
         ? 'Tell your instructor: this has to be repaired on the server.'
-        : 'The lab starts by itself once this is repaired.'
+        : 'Do what the message says, and then try again.'
     const waiting = `${installationWords(installation)} This happens only once. Keep reading: the lab starts by itself.`
     setText(this.#left, error ? repair : waiting)
     setText(this.#note, note ?? '')
