@@ -12,7 +12,9 @@ export async function newButtons(page: Page): Promise<readonly SeenButton[]> {
     const isSeen = (element: HTMLElement) =>
       element.checkVisibility({ visibilityProperty: true, opacityProperty: true }) &&
       element.getBoundingClientRect().width > 1
-    const marked = document.querySelectorAll('[data-seen]').length
+    // Some marked buttons may be gone, so the highest mark counts, not their number.
+    const marks = [...document.querySelectorAll<HTMLElement>('[data-seen]')]
+    const marked = Math.max(0, ...marks.map(({ dataset }) => Number(dataset['seen'])))
     return [...document.querySelectorAll<HTMLButtonElement>('button, summary, [role=button]')]
       .filter((button) => isSeen(button) && !button.disabled && !button.dataset['seen'])
       .map((button, index) => {

@@ -18,7 +18,9 @@ const canMap = process.getuid?.() === 0 && outside !== undefined && outside.coun
 const REASON = 'only root with enough ids can make the namespace of this test'
 
 let folder: string
-beforeAll(async () => void (folder = await mkdtemp(join(tmpdir(), 'hl-c-'))))
+beforeAll(async () => {
+  folder = await mkdtemp(join(tmpdir(), 'hl-c-'))
+})
 afterAll(() => rm(folder, { recursive: true }))
 
 /** Runs halab as root of a new namespace. Root stays root outside, so that it can read the checkout and the cache. */

@@ -30,7 +30,9 @@ export function fakeInstallation(
   const installer = createInstaller({
     needsOf: ({ lab = '' }) => Promise.resolve(needs[lab] ?? []),
     requireSupport: () => (unsupported ? Promise.reject(unsupported) : Promise.resolve()),
-    onProgress: ({ state, text }) => void (state === 'note' && notes.push(text)),
+    onProgress({ state, text }) {
+      if (state === 'note') notes.push(text)
+    },
     parts: {
       piecesOf(part) {
         const kind = part === 'packages' ? 'packages' : 'program'
