@@ -40,7 +40,9 @@ const onHost = async (...args: string[]) =>
 
 test('a lab starts under one of the container’s ids, and has a copy of curl', async ({ skip }) => {
   skip(!canMap, REASON)
-  onTestFinished(async () => void (await onHost('down', '--all')))
+  onTestFinished(async () => {
+    await onHost('down', '--all')
+  })
   const up = await halab(['up', 'single-control-plane', '--name', 'boxed', '--wait', 'usable'])
   expect(up.exitCode, up.stderr).toBe(0)
   const { uid } = await stat(join(folder, 'r/boxed/agent.sock'))
