@@ -83,6 +83,7 @@ export const MAY_IMPORT = {
   // `timers.ts` has the rules that leader election has for its timers, so that a lab whose timers break them is refused
   // when its definition is read.
   'src/grading': ['src/evidence', 'src/wire', 'src/engines/types.ts', 'src/cluster/timers.ts'],
+  'src/package': ['src/cli/site-build.ts', 'src/toolchain'],
   labs: ['src/grading/index.ts'],
   // Some labs choose a value by the seed of the run. Their graders call the lab's own function to find out which value
   // that is.

@@ -4,6 +4,10 @@ const everywhere = ['src', 'labs', 'graders', 'e2e/support']
 const tests = everywhere.map((folder) => `${folder}/**/*.test.ts`)
 const needsTheMachine = everywhere.map((folder) => `${folder}/**/*.integration.test.ts`)
 
+const installing = (name: string, files: string) => ({
+  test: { name, include: [files], fileParallelism: false, testTimeout: 900_000, hookTimeout: 900_000 },
+})
+
 export default defineConfig({
   test: {
     projects: [
@@ -23,6 +27,10 @@ export default defineConfig({
           hookTimeout: 120_000,
         },
       },
+      // These tests install halab with npm. Those that have to build the site again take longer, and are started by
+      // `npm run test:install`.
+      installing('package', 'e2e/package/tarball.test.ts'),
+      installing('install', 'e2e/package/{git,upgrade}.test.ts'),
       {
         // These tests are started by e2e/kind/run.ts, which provides a container engine and the node image.
         test: {

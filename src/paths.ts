@@ -2,7 +2,7 @@
  * Where halab keeps files outside the checkout. The first program that needs one of these folders creates it with mode
  * 0700.
  */
-import { statSync } from 'node:fs'
+import { existsSync, statSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -49,5 +49,11 @@ function isOwnFolder(path: string): boolean {
   return found?.isDirectory() === true && found.uid === process.getuid?.()
 }
 
-/** The checkout from which this program runs. */
+/** The checkout or the installed package from which this program runs. */
 export const checkoutDir = fileURLToPath(new URL('..', import.meta.url)).replace(/\/$/, '')
+
+/**
+ * Whether this program runs from an installed package, which is complete and must not be written to. npm never packs the
+ * lock file. The script `halab` makes the same test.
+ */
+export const isPackage = !existsSync(join(checkoutDir, 'package-lock.json'))

@@ -4,7 +4,7 @@
  * node_modules is missing or belongs to another package-lock.json. Plain JavaScript without any
  * package, because it runs on the machine's own Node (18 or newer) when nothing is installed yet.
  */
-import { spawn } from 'node:child_process'
+import { spawn, spawnSync } from 'node:child_process'
 import {
   copyFileSync,
   existsSync,
@@ -61,6 +61,8 @@ function showElapsed(step) {
 function npmCi(path = process.env.PATH) {
   const argv = ['ci', '--ignore-scripts', '--include=dev', '--include=optional']
   argv.push('--no-audit', '--no-fund', '--engine-strict=false', '--loglevel=error')
+  // When another npm has started this one to build the package, its options are in the environment.
+  argv.push('--global=false', '--location=project', '--dry-run=false')
   return new Promise((resolve) => {
     const child = spawn('npm', argv, {
       cwd: root,
@@ -106,6 +108,14 @@ async function install() {
   // installed.
   const brought = `${root}node_modules/node-linux-${process.arch}/bin/node`
   if (code === 0 && !isWhole && existsSync(brought)) {
+    if (spawnSync(brought, ['-v']).status !== 0) {
+      elapsed.end('failed')
+      fail(
+        'no-glibc',
+        `The Node 24 that comes with halab does not run on this machine: ${brought}`,
+        'It needs glibc 2.28 or newer. On Alpine and other systems with musl, run halab in a Debian container or virtual machine.',
+      )
+    }
     // The copy of Node must not be below /tmp, which may be mounted noexec.
     const folder = mkdtempSync(`${root}.halab-node-`)
     process.once('exit', () => rmSync(folder, { recursive: true, force: true }))
@@ -118,7 +128,7 @@ async function install() {
     fail(
       'npm-failed',
       `npm could not install the packages:\n${output.trim() || 'npm left out packages that it could not fetch'}`,
-      'Check the network and that npm is there (npm --version), then run the same command again.',
+      'Check the network and that npm is there (npm --version), then run the same command again. Behind a proxy that inspects TLS, set NODE_EXTRA_CA_CERTS to the file with its certificate.',
     )
   stamp()
 }

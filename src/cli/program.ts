@@ -16,6 +16,7 @@ import {
 import { portNumber, positiveNumber, seconds, wholeNumber } from './arguments.ts'
 import { addClassCommands } from './class-program.ts'
 import { courseOption, type ForCourse } from './course-option.ts'
+import { demandCheckout } from './demand-checkout.ts'
 import { EVIDENCE_KINDS } from './evidence-kinds.ts'
 import { EXIT } from './exit.ts'
 import { reportFailure } from './failure.ts'
@@ -194,6 +195,7 @@ function addMachineCommands(command: AddCommand, io: Io, end: End): void {
     })
   command('recordings [names...]', 'make new recordings for the lessons').action(
     async (names: string[]) => {
+      demandCheckout('recordings')
       const { recordings } = await import('./commands/recordings.ts')
       using stop = stopSignals()
       end(await recordings(names, io, stop.signal))
@@ -202,6 +204,7 @@ function addMachineCommands(command: AddCommand, io: Io, end: End): void {
   command('test [stages...]', 'run the tests of halab itself')
     .option('--minutes <n>', 'end after this many minutes, 90 by default', positiveNumber)
     .action(async (only: string[], options: { minutes?: number }) => {
+      demandCheckout('test')
       const { test } = await import('./commands/test.ts')
       using stop = stopSignals()
       end(await test({ only, ...options }, io, stop.signal))

@@ -6,7 +6,7 @@ import { existsSync } from 'node:fs'
 import { readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { HalabError } from '../errors.ts'
-import { checkoutDir } from '../paths.ts'
+import { checkoutDir, isPackage } from '../paths.ts'
 import { holdLock, note, runStep, type OnProgress } from '../toolchain/index.ts'
 
 /** All files of this repository that `astro build` reads. */
@@ -26,10 +26,11 @@ const SOURCES = [
 ]
 const ERROR_CHARS = 3000
 
-/** Builds the site unless `dist/` was built from the current sources. Throws `site-failed`. */
+/** Builds the site unless `dist/` was built from the current sources, as it is in a package. Throws `site-failed`. */
 export async function ensureSite(
   options: { onProgress?: OnProgress; signal?: AbortSignal | undefined } = {},
 ): Promise<void> {
+  if (isPackage) return
   const { onProgress = () => {}, signal } = options
   const hash = await hashOf(SOURCES)
   if ((await builtHash()) === hash) return

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto'
 import { readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { goldenKey } from '../cluster/golden-key.ts'
-import { cacheDir, checkoutDir } from '../paths.ts'
+import { cacheDir, checkoutDir, isPackage } from '../paths.ts'
 import type { ProgramSet } from '../wire/addons.ts'
 
 export const goldenDir = () => join(cacheDir(), 'golden')
@@ -32,7 +32,7 @@ async function sourceKey(): Promise<string> {
     .flat()
     .filter((file) => file.endsWith('.ts') && !/^src\/(site|server|cli)\//.test(file))
   const stamps = await Promise.all(
-    [...relevant, 'package-lock.json'].sort().map(async (file) => {
+    [...relevant, isPackage ? 'package.json' : 'package-lock.json'].sort().map(async (file) => {
       const { mtimeMs, size } = await stat(join(checkoutDir, file))
       return `${file} ${size} ${mtimeMs}`
     }),

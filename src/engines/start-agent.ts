@@ -8,6 +8,7 @@ import { poll } from '../polling.ts'
 import { binDir, setFolders } from '../toolchain/index.ts'
 import { agentClient, type AgentClient } from '../wire/agent-client.ts'
 import { copyCourse } from './course-copy.ts'
+import { appForLabs } from './app.ts'
 import { launchOnHost } from './kind/launch.ts'
 import { removeLab } from './kind/reap.ts'
 import { removeGroup } from './namespaces/control-group.ts'
@@ -60,6 +61,7 @@ export async function startAgent(run: RunFile, signal?: AbortSignal): Promise<Ag
       await chmod(shared, 0o755)
     }
     const folders = {
+      app: await appForLabs(),
       run: folder,
       archive,
       binaries: binDir(),

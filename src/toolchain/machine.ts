@@ -5,7 +5,7 @@ import { readFile } from 'node:fs/promises'
 import { createServer } from 'node:net'
 import { userInfo } from 'node:os'
 import { join } from 'node:path'
-import { cacheDir, checkoutDir } from '../paths.ts'
+import { cacheDir, checkoutDir, isPackage } from '../paths.ts'
 import type { ProgramSet } from '../wire/addons.ts'
 import { isThere, toolchainPlaces } from './bin-dir.ts'
 import { findGo, freeBytes, type Go } from './go-build.ts'
@@ -62,6 +62,8 @@ export function thisMachine(): Machine {
 }
 
 function isClosed(): boolean {
+  // Labs of a package run from a copy that all users can read.
+  if (isPackage) return false
   const lacks = (path: string, bit: number) => (statSync(path).mode & bit) === 0
   const file = join(checkoutDir, 'package.json')
   return lacks(checkoutDir, 0o1) || lacks(file, 0o4) || lacks(process.execPath, 0o1)

@@ -46,6 +46,7 @@ export const stages: readonly Stage[] = [
   tool('knip', 'knip', []),
   vitest('unit'),
   vitest('integration'),
+  vitest('package'),
   playwright(),
   lessons(),
   // The gate of all labs takes too long for every commit. `halab verify` runs it.

@@ -7,9 +7,7 @@ import { spawn } from 'node:child_process'
 import { closeSync, openSync } from 'node:fs'
 import { mkdir, symlink } from 'node:fs/promises'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { HalabError } from '../../errors.ts'
-import { checkoutDir } from '../../paths.ts'
 import type { LaunchFolders } from '../namespaces/launch.ts'
 import { runtimeTag, TAG_VARIABLE } from './names.ts'
 import { createNetwork } from './network.ts'
@@ -36,13 +34,13 @@ export async function launchOnHost(lab: string, folders: LaunchFolders): Promise
   }
   await mkdir(join(base, 'lab'), { recursive: true })
   const links = {
-    app: checkoutDir,
+    app: folders.app.folder,
     bin: folders.binaries,
     golden: folders.golden,
     compiled: folders.compiled,
     run: folders.run,
     archive: folders.archive,
-    node: process.execPath,
+    node: folders.app.node,
   }
   for (const [name, target] of Object.entries(links)) await symlink(target, join(base, name))
   // Remove what is left of an earlier lab with this name, and of labs whose watcher is gone.
@@ -51,7 +49,7 @@ export async function launchOnHost(lab: string, folders: LaunchFolders): Promise
   const network = await createNetwork(lab)
   const log = openSync(join(folders.archive, 'agent.log'), 'a', 0o600)
   try {
-    const script = fileURLToPath(new URL('watch.sh', import.meta.url))
+    const script = join(folders.app.folder, 'src/engines/kind/watch.sh')
     const watcher = spawn('/bin/sh', [script], {
       detached: true,
       stdio: ['ignore', log, log],
@@ -64,10 +62,10 @@ export async function launchOnHost(lab: string, folders: LaunchFolders): Promise
         HALAB_L_NETWORK: network,
         HALAB_L_NAME: lab,
         [TAG_VARIABLE]: runtimeTag(),
-        HALAB_L_APP: checkoutDir,
+        HALAB_L_APP: folders.app.folder,
         HALAB_L_RUN: folders.run,
         HALAB_L_ARCHIVE: folders.archive,
-        HALAB_L_NODE: process.execPath,
+        HALAB_L_NODE: folders.app.node,
       },
     })
     await new Promise<void>((resolve, reject) => {

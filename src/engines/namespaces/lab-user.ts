@@ -16,7 +16,7 @@ import {
   type Machine,
 } from '../../toolchain/index.ts'
 
-export const ENTER = fileURLToPath(new URL('enter.sh', import.meta.url))
+const ENTER = fileURLToPath(new URL('enter.sh', import.meta.url))
 
 const isRoot = () => process.getuid?.() === 0
 

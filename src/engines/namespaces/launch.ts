@@ -11,13 +11,15 @@ import { join } from 'node:path'
 import { HalabError } from '../../errors.ts'
 import { checkoutDir } from '../../paths.ts'
 import { thisMachine, type SetFolders } from '../../toolchain/index.ts'
+import type { App } from '../app.ts'
 import { createGroup } from './control-group.ts'
-import { ENTER, environmentOf, freeLabIds, freeRootUid } from './lab-user.ts'
+import { environmentOf, freeLabIds, freeRootUid } from './lab-user.ts'
 import { LAB_LIMITS } from './limits.ts'
 import { demandOwnModules } from './own-modules.ts'
 import { paths } from './paths.ts'
 
 export interface LaunchFolders {
+  readonly app: App
   /** Folder below the runtime dir. It is removed when the lab ends. */
   readonly run: string
   /** The folder `$HALAB_STATE/runs/<name>`. It is kept when the lab ends. */
@@ -47,9 +49,9 @@ export async function launchInNamespaces(folders: LaunchFolders): Promise<number
   const log = openSync(join(folders.archive, 'agent.log'), 'a', 0o600)
   try {
     const sets = [...setMounts(folders.sets), ...linkerdMount()]
-    const { binaries, golden, compiled, run, archive } = folders
-    const given = [checkoutDir, binaries, golden, compiled, run, archive, process.execPath]
-    const watcher = spawn('/bin/sh', [ENTER, 'watch'], {
+    const { app, binaries, golden, compiled, run, archive } = folders
+    const given = [app.folder, binaries, golden, compiled, run, archive, app.node]
+    const watcher = spawn('/bin/sh', [join(app.folder, 'src/engines/namespaces/enter.sh'), 'watch'], {
       detached: true,
       stdio: ['ignore', log, log],
       cwd: '/',
@@ -58,14 +60,14 @@ export async function launchInNamespaces(folders: LaunchFolders): Promise<number
         LANG: 'C.UTF-8',
         HALAB_L_COMPILED: folders.compiled,
         HALAB_L_COMPILE_CACHE: folders.compiles ? `${paths.run}/compiled` : paths.compiled,
-        HALAB_L_APP: checkoutDir,
+        HALAB_L_APP: app.folder,
         HALAB_L_BIN: folders.binaries,
         HALAB_L_SETS: sets.join('\n'),
         HALAB_L_STAGE: stageFor([...given, ...sets.map((line) => line.replace(/^\S+ /, ''))]),
         HALAB_L_GOLDEN: folders.golden,
         HALAB_L_RUN: folders.run,
         HALAB_L_ARCHIVE: folders.archive,
-        HALAB_L_NODE: process.execPath,
+        HALAB_L_NODE: app.node,
         HALAB_L_PROCESSES: String(limits.processes),
         HALAB_L_FILES_BYTES: String(limits.filesBytes),
         HALAB_L_OOM_SCORE: String(limits.oomScore),

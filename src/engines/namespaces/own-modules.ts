@@ -1,12 +1,15 @@
 import { realpathSync } from 'node:fs'
 import { join, sep } from 'node:path'
 import { HalabError } from '../../errors.ts'
+import { isPackage } from '../../paths.ts'
 
 /**
  * Throws `modules-elsewhere` if `node_modules` is a link to a folder outside the checkout, as in a second worktree that
  * shares its packages. Nodes see only the checkout, so their programs would find no packages.
  */
 export function demandOwnModules(checkout: string): void {
+  // Labs of a package run from a copy, which has all npm packages inside.
+  if (isPackage) return
   const modules = join(checkout, 'node_modules')
   const real = realpathSync(modules)
   if (real.startsWith(realpathSync(checkout) + sep)) return
