@@ -4,7 +4,15 @@ import tseslint from 'typescript-eslint'
 
 export default defineConfig(
   {
-    ignores: ['node_modules', 'dist', 'compiled', '.astro', 'test-results', 'playwright-report', '**/*.astro'],
+    ignores: [
+      'node_modules',
+      'dist',
+      'compiled',
+      '.astro',
+      'test-results',
+      'playwright-report',
+      '**/*.astro',
+    ],
   },
   {
     files: ['**/*.ts', '**/*.mjs'],

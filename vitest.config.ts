@@ -5,7 +5,13 @@ const tests = everywhere.map((folder) => `${folder}/**/*.test.ts`)
 const needsTheMachine = everywhere.map((folder) => `${folder}/**/*.integration.test.ts`)
 
 const installing = (name: string, files: string) => ({
-  test: { name, include: [files], fileParallelism: false, testTimeout: 900_000, hookTimeout: 900_000 },
+  test: {
+    name,
+    include: [files],
+    fileParallelism: false,
+    testTimeout: 900_000,
+    hookTimeout: 900_000,
+  },
 })
 
 export default defineConfig({

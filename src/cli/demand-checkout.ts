@@ -5,7 +5,11 @@ import { isPackage } from '../paths.ts'
 /** Throws `needs-checkout` in an installed package. */
 export function demandCheckout(command: string): void {
   if (!isPackage) return
-  throw new HalabError('needs-checkout', `\`halab ${command}\` does not work in an installed package`, {
-    hint: `Clone halab's repository, and run \`./halab ${command}\` there.`,
-  })
+  throw new HalabError(
+    'needs-checkout',
+    `\`halab ${command}\` does not work in an installed package`,
+    {
+      hint: `Clone halab's repository, and run \`./halab ${command}\` there.`,
+    },
+  )
 }

@@ -36,13 +36,18 @@ export function notices(): string {
 function noticeOf(name: string): string {
   const folder = join(checkoutDir, 'node_modules', name)
   const read = (file: string) => readFileSync(join(folder, file), 'utf8').trim()
-  const { version, license } = JSON.parse(read('package.json')) as Record<string, string | undefined>
+  const { version, license } = JSON.parse(read('package.json')) as Record<
+    string,
+    string | undefined
+  >
   if (license === undefined)
     throw new HalabError('no-licence', `the package ${name} names no licence`, {
       hint: 'Do not use it in the site, because halab may not pass it on.',
     })
   const texts = readdirSync(folder, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile() && !entry.parentPath.slice(folder.length).includes('node_modules'))
+    .filter(
+      (entry) => entry.isFile() && !entry.parentPath.slice(folder.length).includes('node_modules'),
+    )
     .map((entry) => join(entry.parentPath, entry.name).slice(folder.length + 1))
     .filter((file) => /^(licen[cs]e|notice)/i.test(file))
     .map(read)

@@ -51,30 +51,34 @@ export async function launchInNamespaces(folders: LaunchFolders): Promise<number
     const sets = [...setMounts(folders.sets), ...linkerdMount()]
     const { app, binaries, golden, compiled, run, archive } = folders
     const given = [app.folder, binaries, golden, compiled, run, archive, app.node]
-    const watcher = spawn('/bin/sh', [join(app.folder, 'src/engines/namespaces/enter.sh'), 'watch'], {
-      detached: true,
-      stdio: ['ignore', log, log],
-      cwd: '/',
-      env: {
-        PATH: '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin',
-        LANG: 'C.UTF-8',
-        HALAB_L_COMPILED: folders.compiled,
-        HALAB_L_COMPILE_CACHE: folders.compiles ? `${paths.run}/compiled` : paths.compiled,
-        HALAB_L_APP: app.folder,
-        HALAB_L_BIN: folders.binaries,
-        HALAB_L_SETS: sets.join('\n'),
-        HALAB_L_STAGE: stageFor([...given, ...sets.map((line) => line.replace(/^\S+ /, ''))]),
-        HALAB_L_GOLDEN: folders.golden,
-        HALAB_L_RUN: folders.run,
-        HALAB_L_ARCHIVE: folders.archive,
-        HALAB_L_NODE: app.node,
-        HALAB_L_PROCESSES: String(limits.processes),
-        HALAB_L_FILES_BYTES: String(limits.filesBytes),
-        HALAB_L_OOM_SCORE: String(limits.oomScore),
-        ...(group !== undefined && { HALAB_L_GROUP: group }),
-        ...user,
+    const watcher = spawn(
+      '/bin/sh',
+      [join(app.folder, 'src/engines/namespaces/enter.sh'), 'watch'],
+      {
+        detached: true,
+        stdio: ['ignore', log, log],
+        cwd: '/',
+        env: {
+          PATH: '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin',
+          LANG: 'C.UTF-8',
+          HALAB_L_COMPILED: folders.compiled,
+          HALAB_L_COMPILE_CACHE: folders.compiles ? `${paths.run}/compiled` : paths.compiled,
+          HALAB_L_APP: app.folder,
+          HALAB_L_BIN: folders.binaries,
+          HALAB_L_SETS: sets.join('\n'),
+          HALAB_L_STAGE: stageFor([...given, ...sets.map((line) => line.replace(/^\S+ /, ''))]),
+          HALAB_L_GOLDEN: folders.golden,
+          HALAB_L_RUN: folders.run,
+          HALAB_L_ARCHIVE: folders.archive,
+          HALAB_L_NODE: app.node,
+          HALAB_L_PROCESSES: String(limits.processes),
+          HALAB_L_FILES_BYTES: String(limits.filesBytes),
+          HALAB_L_OOM_SCORE: String(limits.oomScore),
+          ...(group !== undefined && { HALAB_L_GROUP: group }),
+          ...user,
+        },
       },
-    })
+    )
     await new Promise<void>((resolve, reject) => {
       watcher.once('spawn', resolve)
       watcher.once('error', reject)
