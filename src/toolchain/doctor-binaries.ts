@@ -10,7 +10,7 @@ export async function checkBinaries(machine: Machine): Promise<Finding> {
   if (missing.length === 0) return fine(`All ${binaryNames.length} programs are in the cache`)
   const what = `${missing.length} of ${binaryNames.length} programs are not installed yet`
   const offline = await machine.downloadProblem()
-  const now = './halab toolchain installs them now; otherwise the first lab does.'
+  const now = 'halab toolchain installs them now; otherwise the first lab does.'
   if (offline === null) return fine(`${what}; they can be downloaded`, now)
   const go = await machine.go()
   if (typeof go !== 'string') return fine(`${what}; ${go.version} can build them (${offline})`, now)
@@ -30,7 +30,7 @@ export async function checkExtraPrograms(machine: Machine): Promise<Finding> {
     return fine('The programs that only some labs need are in the cache, too')
   return fine(
     `Not installed yet, but only some labs need them: ${missing.join(', ')}`,
-    './halab toolchain --all installs them now; otherwise the first lab that needs one does.',
+    'halab toolchain --all installs them now; otherwise the first lab that needs one does.',
   )
 }
 

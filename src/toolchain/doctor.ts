@@ -91,7 +91,7 @@ async function checkPackages({ exists, read, cache }: Machine): Promise<Finding>
   const all = [...needed, ...wanted]
   if (all.length === 0) return fine('All system packages are installed')
   const names = all.map(({ name }) => name).join(', ')
-  const hint = `${installCommand(all, exists)}   (./halab toolchain does this itself if it is allowed to)`
+  const hint = `${installCommand(all, exists)}   (halab toolchain does this itself if it is allowed to)`
   if (needed.length === 0) {
     const failure = await recentFailure(
       wanted.map(({ name }) => name),
@@ -127,7 +127,7 @@ async function checkPort({ portIsFree }: Machine): Promise<Finding> {
   if (await portIsFree(SERVER_PORT)) return fine(`Port ${SERVER_PORT} is free`)
   return fine(
     `Port ${SERVER_PORT} is taken; the course will be served on the next free one`,
-    'Another halab may be serving already: ./halab serve prints its address.',
+    'Another halab may be serving already: halab serve prints its address.',
   )
 }
 

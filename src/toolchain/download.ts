@@ -117,7 +117,7 @@ export async function downloadVerified(
     'checksum-mismatch',
     `${url} has the sha256 ${actual}, but ${sha256} was expected`,
     {
-      hint: 'The file was changed on the way (by a proxy or a mirror) and has been deleted. Try another network, or build from source: ./halab toolchain --build',
+      hint: 'The file was changed on the way (by a proxy or a mirror) and has been deleted. Try another network, or build from source: halab toolchain --build',
     },
   )
 }

@@ -16,7 +16,7 @@ import { openingForm } from './opening-form.ts'
 const NOTICES: Readonly<Record<LabState['session'], string>> = {
   unknown: '',
   open: 'Only the instructors and helpers of a class can see this page.',
-  none: 'To open a class, first open the link that “npm start” prints. It ends in “#token=…”. If you were invited to help, open the link of your invitation.',
+  none: 'To open a class, first open the link that halab prints when it starts. It ends in “#token=…”. If you were invited to help, open the link of your invitation.',
   absent: 'This copy of the course has no halab server, so it has no classes.',
 }
 

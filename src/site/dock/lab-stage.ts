@@ -148,8 +148,8 @@ const PANELS: Record<
     notice(
       'This copy of the course has no halab server',
       'To use the labs, start halab on your machine with',
-      'npm start',
-      'and open the link that it prints.',
+      'halab serve',
+      'or, in a checkout, with “npm start”, and open the link that it prints.',
     ),
   ],
   'no-session': () => [noSession()],
@@ -168,8 +168,8 @@ function noSession(): HTMLElement {
   const box = notice(
     'Open the link with your token',
     'If you started halab, the terminal where you ran',
-    'npm start',
-    'shows a link that ends in “#token=…”: open the most recent one. Each link works once.',
+    'halab serve',
+    'or “npm start” shows a link that ends in “#token=…”: open the most recent one. Each link works once.',
   )
   const join = el('a', { href: '/join/' }, 'join the class')
   box.append(el('p', {}, 'If you are a learner in a class, ', join, ' first.'))

@@ -84,7 +84,7 @@ async function request(path: string, init: RequestInit): Promise<Response> {
     return await fetch(`/api${path}`, { ...init, credentials: 'same-origin' })
   } catch (cause) {
     throw new HalabError('no-server', 'The halab server does not answer', {
-      hint: 'Is it still running? Start it again with “npm start”; labs keep running without it.',
+      hint: 'Is it still running? Start it again with “npm start” or “halab serve”; labs keep running without it.',
       cause,
     })
   }

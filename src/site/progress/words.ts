@@ -12,7 +12,7 @@ import type { SessionState } from '../lab-state/store.ts'
 export const notices: Readonly<Record<SessionState, string>> = {
   unknown: '',
   open: '',
-  none: 'To see your progress, open the link that “npm start” printed, which ends in “#token=…”.',
+  none: 'To see your progress, open the link that halab printed when it started, which ends in “#token=…”.',
   absent: 'This copy of the course has no halab server, which would store your progress.',
 }
 
