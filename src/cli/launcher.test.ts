@@ -26,7 +26,10 @@ function write(file: string, text: string): void {
 }
 const giveNode24 = () => symlinkSync(process.execPath, join(folder, 'bin/node'))
 const halab = () =>
-  spawnSync(join(folder, 'halab'), { env: { PATH: `${folder}/bin:/usr/bin:/bin` }, encoding: 'utf8' })
+  spawnSync(join(folder, 'halab'), {
+    env: { PATH: `${folder}/bin:/usr/bin:/bin` },
+    encoding: 'utf8',
+  })
 
 test('with musl and an older Node, it says that glibc is needed', () => {
   write('compiled/build-id', '1')

@@ -9,8 +9,8 @@ set -eu
 # During `npm install -g git+URL`, npm runs a second npm to install the dependencies of its temporary clone. That one
 # inherits --global, and installs a link to the clone instead (https://github.com/npm/cli/issues/3692). The package
 # would be unpacked through this link, and deleted with the clone. So put back the empty folder. Nothing else has been
-# unpacked into it yet, because npm begins with the packages that have `bundleDependencies`: that is one
-# reason why package.json has this entry. The other is that npm would warn that undici needs a newer Node.
+# unpacked into it yet, because npm begins with the packages that have `bundleDependencies`. That is why
+# package.json has this entry. It names only types, because npm drops bundled packages if the path of its cache has a link.
 installed=${npm_config_global_prefix:-}/lib/node_modules/halab
 case $PWD in
   */git-clone*)
