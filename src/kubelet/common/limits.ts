@@ -129,6 +129,11 @@ export const EXEC_CLOSE_MS = 5_000
 /** A container's output is buffered up to this size for the first client that attaches. */
 export const FIRST_WORDS_BYTES = 64 * 1024
 /**
+ * How long that output is kept if the container has no input. `kubectl run --attach` attaches as soon as the Pod is
+ * ready; a client that comes much later wants only new output.
+ */
+export const FIRST_WORDS_MS = 10_000
+/**
  * Limit for output that a client of `kubectl attach` has not read yet. Output beyond the limit is dropped for that
  * client, because it would fill the agent's memory.
  */

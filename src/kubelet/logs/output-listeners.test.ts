@@ -1,15 +1,21 @@
-import { expect, test } from 'vitest'
+import { afterEach, expect, test, vi } from 'vitest'
+import { FIRST_WORDS_MS } from '../common/limits.ts'
 import { outputListeners } from './output-listeners.ts'
 
+afterEach(() => vi.useRealTimers())
+
 test.each([
-  { waits: true, first: 'early late', second: 'late' },
-  { waits: false, first: 'late', second: 'late' },
-])(
-  'the first listener gets $first if early output waits for it: $waits',
-  ({ waits, ...expected }) => {
-    const { tell, listen } = outputListeners(waits)
+  { kept: 'until-attached', afterMs: FIRST_WORDS_MS, first: 'early late', second: 'late' },
+  { kept: 'briefly', afterMs: FIRST_WORDS_MS - 1, first: 'early late', second: 'late' },
+  { kept: 'briefly', afterMs: FIRST_WORDS_MS, first: 'late', second: 'late' },
+] as const)(
+  'if early output is kept $kept, the first listener after $afterMs ms gets $first',
+  ({ kept, afterMs, ...expected }) => {
+    vi.useFakeTimers()
+    const { tell, listen } = outputListeners(kept)
     const heard = { first: '', second: '' }
     tell('stdout', Buffer.from('early '))
+    vi.advanceTimersByTime(afterMs)
     listen((_stream, chunk) => (heard.first += chunk.toString()))
     const stop = listen((_stream, chunk) => (heard.second += chunk.toString()))
     tell('stderr', Buffer.from('late'))

@@ -1,4 +1,4 @@
-import { FIRST_WORDS_BYTES } from '../common/limits.ts'
+import { FIRST_WORDS_BYTES, FIRST_WORDS_MS } from '../common/limits.ts'
 import type { LogStream } from './log-line.ts'
 
 export type OutputListener = (stream: LogStream, chunk: Buffer) => void
@@ -11,12 +11,13 @@ export interface OutputListeners {
 }
 
 /**
- * Creates the listeners. `waits` is true if a client is about to attach, as with `kubectl run -i`. The output is then
- * buffered for the first client, because a short program may have finished before the client attaches.
+ * Creates the listeners. Early output is buffered for the first client, because a short program prints before
+ * `kubectl run` can attach. `kept` says for how long: a container with an input waits for its client.
  */
-export function outputListeners(waits: boolean): OutputListeners {
+export function outputListeners(kept: 'until-attached' | 'briefly'): OutputListeners {
   const listeners = new Set<OutputListener>()
-  let early: Parameters<OutputListener>[] | null = waits ? [] : null
+  let early: Parameters<OutputListener>[] | null = []
+  if (kept === 'briefly') setTimeout(() => (early = null), FIRST_WORDS_MS).unref()
   let bytes = 0
   return {
     tell(stream, chunk) {

@@ -54,8 +54,8 @@ export interface Container {
   /** The input of a container with `stdin` or `tty`; null for all others. */
   readonly console: ContainerConsole | null
   /**
-   * Calls `listener` with all output from now on. If the container has a console, the first listener also gets the
-   * earlier output. Returns a function that removes the listener.
+   * Calls `listener` with all output from now on. The first listener also gets the earlier output, as long as that is
+   * kept. Returns a function that removes the listener.
    */
   onOutput(listener: OutputListener): () => void
   /** How the run ended; null while the container is running. */
@@ -104,7 +104,7 @@ async function runProcess(request: ContainerRequest, log: ContainerLog): Promise
   const { node, spec, sandbox } = request
   const { argv = [], env = {}, component = spec.name, cwd, mounts, pidsOf } = spec.process ?? {}
   const { stdin = false, stdinOnce = false, tty = false } = spec.process ?? {}
-  const listeners = outputListeners(stdin || tty)
+  const listeners = outputListeners(stdin || tty ? 'until-attached' : 'briefly')
   const onOutput: OutputListener = (stream, chunk) => {
     log.write(stream, chunk)
     listeners.tell(stream, chunk)
@@ -152,7 +152,7 @@ async function runSimulated(request: ContainerRequest, log: ContainerLog): Promi
   const range = SIMULATED_START_MAX_MS - SIMULATED_START_MIN_MS
   const startMs = SIMULATED_START_MIN_MS + (range * draw) / 255
   if (!spec.completes) await delay(startMs, undefined, { signal })
-  const sentence = `This container is simulated: halab has no program for the image ${spec.image}.\n`
+  const sentence = `This container is simulated: halab has no program for the image ${spec.image}. To run a command, use the image halab.dev/shell; for a web server, halab.dev/web.\n`
   log.write('stdout', Buffer.from(sentence))
   const ending = Promise.withResolvers<ContainerExit>()
   const end = () => ending.resolve({ exitCode: 0, reason: 'Completed', finishedAt: new Date() })
@@ -178,7 +178,7 @@ function container(
     kill,
     process = null,
     console = null,
-    listeners = outputListeners(false),
+    listeners = outputListeners('briefly'),
   }: Begun,
 ): Container {
   let exit: ContainerExit | null = null

@@ -68,7 +68,7 @@ function runOf(context: ServingContext, names: readonly string[]): Container {
 
 /** The message for clients that want to connect to a simulated container. */
 export function simulatedWords(pod: string, container: string): string {
-  return `container "${container}" of "${pod}" is simulated: no process runs in it. For a shell, use kubectl run or kubectl debug with --image=halab.dev/shell`
+  return `container "${container}" of "${pod}" is simulated: no process runs in it. For a command or a shell, use kubectl run or kubectl debug with --image=halab.dev/shell`
 }
 
 function refuseToAttach(run: Container, { streams, tty }: ExecRequest): void {
