@@ -193,10 +193,9 @@ export interface NodeRuntime {
    */
   relay(target: { readonly host: string; readonly port: number }): Promise<string>
   /**
-   * Makes a Unix socket of the agent reachable from the node's network: connections to `port` on `host` arrive at that
-   * socket. Without `host`, the port is open on all of the node's own addresses.
+   * Makes a Unix socket of the agent reachable from the node's network: connections to `port` arrive at that socket.
    */
-  expose(port: number, socketPath: string, host?: string): Promise<void>
+  expose(port: number, socketPath: string, options?: ExposeOptions): Promise<void>
   /** Creates a network namespace with its own host name, address and route for a Pod. */
   sandbox(spec: SandboxSpec): Promise<Sandbox>
   /**
@@ -354,3 +353,11 @@ export interface Foreground {
 }
 
 export type { FaultName }
+
+/** Options for the ports of halab's own kubelet. An engine with real kubelets does not need them. */
+export interface ExposeOptions {
+  /** The only address on which the port is open. If absent, it is open on all of the node's own addresses. */
+  readonly host?: string
+  /** Closes the port when it aborts. If absent, the port is open until the node loses its power. */
+  readonly signal?: AbortSignal
+}

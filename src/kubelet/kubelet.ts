@@ -149,7 +149,7 @@ export async function startKubelet(options: KubeletOptions): Promise<Kubelet> {
     }),
   )
 
-  undo.use(await serveHealth(runtime, join(options.socketDir, `kubelet-health-${node.name}.sock`)))
+  undo.use(await serveHealth(node, join(options.socketDir, `kubelet-health-${node.name}.sock`)))
 
   const owned = undo.move()
   let stopped: Promise<void> | null = null

@@ -10,6 +10,7 @@ import type {
   EngineIo,
   ExecOptions,
   ExecResult,
+  ExposeOptions,
   NetworkView,
   Node,
   NodeUsage,
@@ -328,8 +329,8 @@ export class NamespaceNode implements Node {
     return this.#on().relays.to(target)
   }
 
-  expose(port: number, socketPath: string, host?: string): Promise<void> {
-    return this.#on().relays.from(port, socketPath, host)
+  expose(port: number, socketPath: string, options?: ExposeOptions): Promise<void> {
+    return this.#on().relays.from(port, socketPath, options)
   }
 
   async sandbox(spec: SandboxSpec): Promise<Sandbox> {

@@ -40,8 +40,8 @@ afterEach(async () => {
   await rm(folder, { recursive: true, force: true })
 })
 
-async function heard(path: string): Promise<string> {
-  const socket = net.connect(path)
+async function heard(at: string | net.NetConnectOpts): Promise<string> {
+  const socket = net.connect(typeof at === 'string' ? { path: at } : at)
   const [chunk] = (await once(socket, 'data')) as [Buffer]
   socket.destroy()
   return chunk.toString()
@@ -57,10 +57,24 @@ test('a relay ends with its host, and a new host at the same address gets a new 
   expect(await heard(await relays.to({ host: '127.0.0.1', port }))).toBe('hello')
 })
 
+test('a port is closed when its signal aborts, and can be opened again', async () => {
+  const path = await relays.to({ host: '127.0.0.1', port })
+  const free = net.createServer().listen(0, '127.0.0.1')
+  await once(free, 'listening')
+  const at = { host: '127.0.0.1', port: (free.address() as net.AddressInfo).port }
+  await once(free.close(), 'close')
+  for (const open of [new AbortController(), new AbortController()]) {
+    await relays.from(at.port, path, { host: at.host, signal: open.signal })
+    expect(await vi.waitFor(() => heard(at), 10_000)).toBe('hello')
+    open.abort()
+    await vi.waitFor(() => expect(heard(at)).rejects.toThrow('ECONNREFUSED'), 10_000)
+  }
+})
+
 test('Node.js does not warn about listeners if a node has many relays', async () => {
   const warned = vi.spyOn(process, 'emitWarning')
   const path = join(folder, 'agent.sock')
-  for (let i = 0; i < MANY; i += 1) await relays.from(0, path, '127.0.0.1')
+  for (let i = 0; i < MANY; i += 1) await relays.from(0, path, { host: '127.0.0.1' })
   const hosts = Array.from({ length: MANY }, (_, i) => `127.0.0.${i + 1}`)
   await Promise.all(hosts.map((host) => relays.to({ host, port })))
   expect(warned).not.toHaveBeenCalled()

@@ -7,6 +7,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { mkdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { HalabError } from '../../errors.ts'
+import type { ExposeOptions } from '../types.ts'
 import { watchFolder } from '../watch-folder.ts'
 import { nsenter } from './command.ts'
 
@@ -15,11 +16,8 @@ export interface Relays {
   to(target: { host: string; port: number }): Promise<string>
   /** Ends the relays to a host that is gone. */
   forget(host: string): void
-  /**
-   * Opens a port on the node whose connections lead to a Unix socket of the agent. If `host` is given, the port is open
-   * on that address only.
-   */
-  from(port: number, socketPath: string, host?: string): Promise<void>
+  /** Opens a port on the node whose connections lead to a Unix socket of the agent. */
+  from(port: number, socketPath: string, options?: ExposeOptions): Promise<void>
   signalAll(signal: 'SIGSTOP' | 'SIGCONT'): void
   end(): Promise<void>
 }
@@ -103,10 +101,13 @@ export function createRelays(pid: number, folder: string): Relays {
         end(relay).catch(() => undefined)
       }
     },
-    async from(port, socketPath, host) {
+    async from(port, socketPath, { host, signal } = {}) {
+      if (signal?.aborted) return
       const bind = host === undefined ? '' : `,bind=${host}`
       const from = `TCP-LISTEN:${port}${bind},fork,reuseaddr,max-children=${MAX_CHILDREN},backlog=64,nodelay`
-      tell(`${(count += 1)} ${from} UNIX-CONNECT:${socketPath}`)
+      const number = (count += 1)
+      tell(`${number} ${from} UNIX-CONNECT:${socketPath}`)
+      signal?.addEventListener('abort', () => tell(`end ${number}`), { once: true })
     },
     signalAll(signal) {
       if (starter) signalGroup(starter, signal)

@@ -59,8 +59,6 @@ export interface ContainerRuntime extends AsyncDisposable {
   releaseNetwork(podUid: string): Promise<void>
   /** Stops the remaining containers of a Pod, forgets the Pod and releases its address. */
   remove(podUid: string): Promise<void>
-  /** Like the node's `expose`, but does nothing if the port is exposed already. */
-  exposeOnce(port: number, socketPath: string, host?: string): Promise<void>
   /** Deletes a Pod's logs, or those of earlier Pods with the same name and another uid. */
   removeLogs(pod: PodIdentity, which: 'own' | 'others'): Promise<void>
 }
@@ -81,7 +79,6 @@ export function createContainerRuntime(node: Node, images: ImageTable): Containe
   const starting = new Map<string, Promise<Container>>()
   const addresses = podAddresses(node.podCidr)
   const activity = nodeActivity(node)
-  const exposed = new Map<number, Promise<void>>()
 
   async function ensureSandbox(request: SandboxRequest): Promise<PodSandbox> {
     const before = records.get(request.uid)?.sandbox
@@ -226,14 +223,6 @@ export function createContainerRuntime(node: Node, images: ImageTable): Containe
     },
     releaseNetwork,
     remove,
-    exposeOnce(port, socketPath, host) {
-      const known = exposed.get(port)
-      if (known) return known
-      const exposing = node.expose(port, socketPath, host)
-      exposed.set(port, exposing)
-      exposing.catch(() => exposed.delete(port))
-      return exposing
-    },
     removeLogs,
     async [Symbol.asyncDispose]() {
       await Promise.all([...records.keys()].map(remove))

@@ -1,14 +1,14 @@
 import { rm } from 'node:fs/promises'
 import { createServer } from 'node:http'
 import { PORTS } from '../../cluster/facts.ts'
-import type { ContainerRuntime } from '../runtime/container-runtime.ts'
+import type { Node } from '../../engines/types.ts'
 
 /**
  * Serves `http://127.0.0.1:10248/healthz`, which kubeadm checks, too. This address can be reached only on the node
  * itself.
  */
 export async function serveHealth(
-  runtime: ContainerRuntime,
+  node: Pick<Node, 'expose'>,
   socketPath: string,
 ): Promise<AsyncDisposable> {
   await rm(socketPath, { force: true })
@@ -20,13 +20,15 @@ export async function serveHealth(
     server.once('error', reject)
     server.listen(socketPath, resolve)
   })
+  const open = new AbortController()
   const close = async () => {
+    open.abort()
     server.closeAllConnections()
     await new Promise((resolve) => server.close(resolve))
     await rm(socketPath, { force: true })
   }
   try {
-    await runtime.exposeOnce(PORTS.kubeletHealth, socketPath, '127.0.0.1')
+    await node.expose(PORTS.kubeletHealth, socketPath, { host: '127.0.0.1', signal: open.signal })
   } catch (error) {
     await close()
     throw error

@@ -5,7 +5,7 @@ import { text } from 'node:stream/consumers'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import tls from 'node:tls'
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { createAuthority, type Authority } from '../../cluster/certificates.ts'
 import { type ContainerRuntime, createContainerRuntime } from '../runtime/container-runtime.ts'
 import { serveKubelet } from './serving.ts'
@@ -18,6 +18,7 @@ const TALKATIVE = {
   metadata: { uid: 'uid', name: 'web' },
   spec: { containers: [{ name: 'tmp', image: 'busybox', stdin: true }] },
 }
+const expose = vi.fn<FakeNode['expose']>(async () => undefined)
 let node: FakeNode
 let runtime: ContainerRuntime
 let authority: Authority
@@ -38,8 +39,8 @@ beforeEach(async () => {
   socketPath = join(folder, 'kubelet.sock')
   const own = await authority.issue({ commonName: 'system:node:w-1', usages: ['server'] })
   serving = await serveKubelet({
-    node,
-    runtime: { ...runtime, exposeOnce: async () => undefined },
+    node: { ...node, expose },
+    runtime,
     identity: { ...own, ca: authority.pem.cert },
     socketPath,
     reviews: { mayRead: async () => 'unknown' },
@@ -103,3 +104,10 @@ test('kubectl run -it reports an error if the image is simulated', async () => {
   client.write(`GET /containerLogs/default/web/tmp HTTP/1.1\r\n${head}`)
   expect(await text(client)).toMatch(/^HTTP\/1.1 400 [^]*--image=halab.dev\/shell/)
 }, 5_000)
+
+test('a kubelet that stops closes its port on the node', async () => {
+  const signal = expose.mock.lastCall?.[2]?.signal
+  expect(signal?.aborted).toBe(false)
+  await serving[Symbol.asyncDispose]()
+  expect(signal?.aborted).toBe(true)
+})

@@ -21,7 +21,7 @@ import type { ServingContext } from './serving-context.ts'
  * Serves a node's kubelet port on a Unix socket. Resolves once connections to the node's port arrive at that socket.
  */
 export async function serveKubelet(context: ServingContext): Promise<AsyncDisposable> {
-  const { identity, socketPath, runtime } = context
+  const { identity, socketPath, node } = context
   await rm(socketPath, { force: true })
   const server = createServer(
     // Clients without a certificate are accepted, because they may have a token.
@@ -50,14 +50,16 @@ export async function serveKubelet(context: ServingContext): Promise<AsyncDispos
     server.once('error', reject)
     server.listen(socketPath, resolve)
   })
+  const open = new AbortController()
   const close = async () => {
+    open.abort()
     const closed = new Promise((resolve) => server.close(resolve))
     for (const socket of sockets) socket.destroy()
     await closed
     await rm(socketPath, { force: true })
   }
   try {
-    await runtime.exposeOnce(PORTS.kubelet, socketPath)
+    await node.expose(PORTS.kubelet, socketPath, { signal: open.signal })
   } catch (error) {
     await close()
     throw error

@@ -188,9 +188,9 @@ export function createFakeNode(identity: Identity): FakeNode {
       relays.set(key, opened)
       return opened
     },
-    async expose(port, socketPath) {
+    async expose(port, socketPath, { signal } = {}) {
       const server = net.createServer((socket) => pipe(socket, net.connect({ path: socketPath })))
-      await listen(server, { host: identity.address, port })
+      await listen(server, { host: identity.address, port, ...(signal && { signal }) })
     },
     async sandbox({ id, address }: SandboxSpec): Promise<Sandbox> {
       sandboxes.add(id)
