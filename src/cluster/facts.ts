@@ -81,6 +81,7 @@ export const PKI = '/etc/kubernetes/pki'
 export const MANIFESTS = '/etc/kubernetes/manifests'
 export const ETCD_DATA = '/var/lib/etcd'
 export const KUBELET_CONFIG = '/var/lib/kubelet/config.yaml'
+export const KUBELET_KUBECONFIG = '/etc/kubernetes/kubelet.conf'
 export const KUBELET_PKI = '/var/lib/kubelet/pki'
 /**
  * Socket that receives what programs on a node send to syslog. /dev/log is a link to it, because /dev is not among the

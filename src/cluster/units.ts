@@ -1,7 +1,7 @@
 /** The nodes' systemd units, for all services that are not static Pods. An administrator can read the unit files. */
 import type { NodeSummary } from '../wire/lab.ts'
 import { etcdCommand } from './etcd.ts'
-import { KUBELET_CONFIG } from './facts.ts'
+import { KUBELET_CONFIG, KUBELET_KUBECONFIG } from './facts.ts'
 import type { ClusterSpec } from './spec.ts'
 
 export interface Unit {
@@ -83,8 +83,9 @@ Description=kubelet: The Kubernetes Node Agent
 Documentation=https://kubernetes.io/docs/
 
 [Service]
-# This lab has its own kubelet, which runs outside the node: it has no process here and ignores these flags.
-ExecStart=kubelet --kubeconfig=/etc/kubernetes/kubelet.conf --config=${KUBELET_CONFIG}
+# This lab has its own kubelet, which runs outside the node: it has no process here and ignores changes to these flags.
+# It reads ${KUBELET_KUBECONFIG} when it starts.
+ExecStart=kubelet --kubeconfig=${KUBELET_KUBECONFIG} --config=${KUBELET_CONFIG}
 Restart=always
 RestartSec=10
 StartLimitIntervalSec=0

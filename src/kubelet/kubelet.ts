@@ -6,7 +6,8 @@ import { followApiPods } from './api-sync/api-pods.ts'
 import type { ApiPods } from './api-sync/api-pods.ts'
 import type { ContainerRuntime } from './runtime/container-runtime.ts'
 import { createEventWriter } from './api-sync/events.ts'
-import { openJournal } from './logs/journal.ts'
+import { type KubeletApi, readKubeconfig } from './api-sync/kubeconfig.ts'
+import { type Journal, openJournal } from './logs/journal.ts'
 import { DEFAULT_TIMERS } from './common/limits.ts'
 import type { KubeletTimers } from './common/limits.ts'
 import { machineFacts } from './api-sync/machine-facts.ts'
@@ -26,25 +27,13 @@ import { createApiObjects, createTokens, createVolumes } from './volumes/index.t
 import type { ApiObjects } from './volumes/index.ts'
 import type { ServingIdentity } from './server/serving-context.ts'
 
-export interface KubeletApi {
-  /**
-   * Name or address of the node's own API server or, for a worker, of the load balancer. It must be in the server's
-   * certificate.
-   */
-  readonly host: string
-  readonly port: number
-  /** Certificate of the API server's CA, in PEM. */
-  readonly ca: string
-  /** Certificate of the user `system:node:<name>` in the group `system:nodes`. */
-  readonly cert: string
-  readonly key: string
-  /** Resolves when the server is up. If absent, requests are repeated until the server answers. */
-  readonly up?: Promise<void>
-}
 export interface KubeletOptions {
   readonly node: Node
   readonly runtime: ContainerRuntime
-  readonly api: KubeletApi
+  /** The API server to use. If absent, it is that of the node's kubeconfig. */
+  readonly api?: KubeletApi
+  /** Resolves when that server is up. If absent, requests are repeated until the server answers. */
+  readonly serverUp?: Promise<void>
   readonly serving: ServingIdentity
   /**
    * Folder where the agent creates Unix sockets. The path must be short, because a socket's path has at most 107 bytes.
@@ -73,7 +62,10 @@ export interface Kubelet extends AsyncDisposable {
   stop(): Promise<void>
 }
 
-/** Starts a kubelet. Resolves when its static Pods are being started, and does not wait for the API. */
+/**
+ * Starts a kubelet. Resolves when its static Pods are being started, and does not wait for the API. Throws HalabError
+ * `bad-kubeconfig`, which is also in the kubelet's log.
+ */
 export async function startKubelet(options: KubeletOptions): Promise<Kubelet> {
   const { node, runtime } = options
   const timers = { ...DEFAULT_TIMERS, ...options.timers }
@@ -83,11 +75,10 @@ export async function startKubelet(options: KubeletOptions): Promise<Kubelet> {
   const { signal } = stopping
   const { activity } = runtime
   await using undo = new AsyncDisposableStack()
-  journal.log(
-    `"Starting kubelet" node="${node.name}" server="${options.api.host}:${options.api.port}"`,
-  )
+  const server = options.api ?? configuredApi(node, journal)
+  journal.log(`"Starting kubelet" node="${node.name}" server="${server.host}:${server.port}"`)
 
-  const client = await connect(options, timers)
+  const client = await connect(options, server, timers)
   undo.defer(() => client.close())
   const events = createEventWriter(client, node.name, signal)
   const allocatable = facts
@@ -193,16 +184,29 @@ async function keepVolumes(
   )
 }
 
+function configuredApi(node: Node, journal: Journal): KubeletApi {
+  try {
+    return readKubeconfig(node)
+  } catch (error) {
+    journal.error('"command failed"', error)
+    throw error
+  }
+}
+
 /** Creates the kubelet's client for the API. All of its requests come from the node's own network. */
-async function connect({ node, api }: KubeletOptions, timers: KubeletTimers): Promise<KubeClient> {
-  const { host, port, ca, cert, key, up } = api
+async function connect(
+  { node, serverUp }: KubeletOptions,
+  api: KubeletApi,
+  timers: KubeletTimers,
+): Promise<KubeClient> {
+  const { host, address = host, port, ca, cert, key } = api
   return createKubeClient({
     server: `https://${host}:${port}`,
-    socketPath: await node.relay({ host, port }),
+    socketPath: await node.relay({ host: address, port }),
     ca,
     cert,
     key,
     timeoutMs: timers.requestTimeoutMs,
-    serverUp: up,
+    serverUp,
   })
 }

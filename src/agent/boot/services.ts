@@ -1,7 +1,7 @@
 /** Everything that runs on a node while it has power: its units and, on Kubernetes nodes, a container runtime. */
 import { lstatSync } from 'node:fs'
 import type { AgentCredentials, KubeletCredentials, Unit } from '../../cluster/index.ts'
-import { ENDPOINT, PORTS } from '../../cluster/facts.ts'
+import { PORTS } from '../../cluster/facts.ts'
 import { paths } from '../../engines/namespaces/paths.ts'
 import type { Node, ProcessEvent } from '../../engines/types.ts'
 import { createKubeClient } from '../../kube/index.ts'
@@ -74,15 +74,7 @@ export function createNodeServices(node: Node, options: ServiceOptions): NodeSer
     kubelet = await startKubelet({
       node,
       runtime,
-      api: {
-        // As with kubeadm, a kubelet on a control plane uses the API server of its own node, and a kubelet on a worker
-        // uses the balancer.
-        host: node.role === 'control-plane' ? node.address : ENDPOINT.address,
-        port: PORTS.api,
-        ca: options.credentials.ca,
-        ...credentials.kubeletClient,
-        up: options.serverUp,
-      },
+      serverUp: options.serverUp,
       serving: { ...credentials.kubeletServing, ca: options.credentials.ca },
       socketDir: options.socketDir,
       admin: () =>

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import type { ProcessEvent } from '../../engines/types.ts'
+import { HalabError } from '../../errors.ts'
 import type { Kubelet } from '../../kubelet/index.ts'
 import { kubeletMain } from './kubelet-main.ts'
 
@@ -54,3 +55,9 @@ test('a kubelet that fails to stop still exits', async () => {
   main.signal('SIGTERM', 'learner')
   expect(await main.exited).toEqual({ code: 1, signal: null })
 }, 5_000)
+
+test('a kubelet that refuses its kubeconfig exits with 1', async () => {
+  const start = () => Promise.reject(new HalabError('bad-kubeconfig', 'no such file'))
+  const main = await kubeletMain('w-1', start, new AbortController().signal, () => undefined)
+  expect(await main.exited).toEqual({ code: 1, signal: null })
+})

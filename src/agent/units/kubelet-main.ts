@@ -1,7 +1,15 @@
 /** The kubelet as a service's main process: it runs in the agent, so it has no process on the node. */
 import type { ExitStatus, ProcessEvent } from '../../engines/types.ts'
+import { isHalabError } from '../../errors.ts'
 import type { Kubelet } from '../../kubelet/index.ts'
 import type { MainProcess } from './service-state.ts'
+
+/** A kubelet that refuses its kubeconfig exits with 1, so that its unit starts it again. */
+const REFUSED: MainProcess = {
+  pid: 0,
+  exited: Promise.resolve({ code: 1, signal: null }),
+  signal: () => undefined,
+}
 
 /** Starts the kubelet, and reports its start and its exit like those of any other component, with pid 0. */
 export async function kubeletMain(
@@ -10,7 +18,20 @@ export async function kubeletMain(
   off: AbortSignal,
   tell: (event: ProcessEvent) => void,
 ): Promise<MainProcess> {
-  const kubelet = await start()
+  try {
+    return await mainOf(node, await start(), off, tell)
+  } catch (error) {
+    if (isHalabError(error) && error.code === 'bad-kubeconfig') return REFUSED
+    throw error
+  }
+}
+
+async function mainOf(
+  node: string,
+  kubelet: Kubelet,
+  off: AbortSignal,
+  tell: (event: ProcessEvent) => void,
+): Promise<MainProcess> {
   const ending = Promise.withResolvers<ExitStatus>()
   const seen = { node, component: 'kubelet', pid: 0 }
   let asked = false
