@@ -7,7 +7,12 @@ import { yamlOf } from './yaml.ts'
  * exists.
  */
 export function kubeletConfig(): string {
-  return yamlOf({
+  return yamlOf(kubeletSettings())
+}
+
+/** Returns the content of that file as a value. */
+export function kubeletSettings(): object {
+  return {
     apiVersion: 'kubelet.config.k8s.io/v1beta1',
     authentication: {
       anonymous: { enabled: false },
@@ -25,5 +30,5 @@ export function kubeletConfig(): string {
     port: PORTS.kubelet,
     rotateCertificates: false,
     staticPodPath: MANIFESTS,
-  })
+  }
 }

@@ -28,3 +28,8 @@ export function authorize(socket: Socket): void {
   if (groups.some((group) => CLIENT_GROUPS.has(String(group)))) return
   throw new HttpFailure(403, 'Forbidden')
 }
+
+/** Returns a Status object. kubectl shows its message; for plain text, kubectl would print a message of its own. */
+export function failureStatus(code: number, message: string): object {
+  return { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', code, message }
+}

@@ -111,3 +111,18 @@ test('a kubelet that stops closes its port on the node', async () => {
   await serving[Symbol.asyncDispose]()
   expect(signal?.aborted).toBe(true)
 })
+
+test.each([
+  [
+    '/configz',
+    /^HTTP\/1.1 200 [^]*{"kubeletconfig":{.*"staticPodPath":"\/etc\/kubernetes\/manifests"/,
+  ],
+  [
+    '/metrics/cadvisor',
+    /^HTTP\/1.1 404 [^]*"kind":"Status".*has no \/metrics\/cadvisor. It has \/configz/,
+  ],
+])('the kubelet answers a request for %s', async (path, answer) => {
+  const client = await apiServer()
+  client.write(`GET ${path} HTTP/1.1\r\nHost: w-1\r\nConnection: close\r\n\r\n`)
+  expect(await text(client)).toMatch(answer)
+})

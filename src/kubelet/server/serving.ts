@@ -5,12 +5,13 @@ import type { Socket } from 'node:net'
 import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { PORTS } from '../../cluster/facts.ts'
+import { kubeletSettings } from '../../cluster/kubelet-config.ts'
 import { errorBody } from '../../errors.ts'
 import type { KubePod } from '../../kube/index.ts'
 import { chosenLog } from './chosen-log.ts'
 import { logPath } from '../runtime/container-runtime.ts'
 import { containerStatusOf } from '../pods/container-status.ts'
-import { HttpFailure, authorize } from './http-failure.ts'
+import { HttpFailure, authorize, failureStatus } from './http-failure.ts'
 import { metricsEndpoint } from './metrics-endpoints.ts'
 import { readLog } from '../logs/log-reader.ts'
 import type { LogRequest } from '../logs/log-reader.ts'
@@ -93,11 +94,15 @@ async function answer(
     case 'healthz':
       response.end('ok')
       return
-    case 'pods': {
-      const list = { kind: 'PodList', apiVersion: 'v1', metadata: {}, items: context.pods() }
-      response.writeHead(200, { 'content-type': 'application/json' }).end(JSON.stringify(list))
-      return
-    }
+    case 'pods':
+      return sendJson(response, 200, {
+        kind: 'PodList',
+        apiVersion: 'v1',
+        metadata: {},
+        items: context.pods(),
+      })
+    case 'configz':
+      return sendJson(response, 200, { kubeletconfig: kubeletSettings() })
     case 'containerLogs':
       return sendLog(context, names, url.searchParams, response)
     case 'exec':
@@ -105,8 +110,19 @@ async function answer(
     case 'portForward':
       throw new HttpFailure(400, 'this endpoint needs an upgrade to SPDY/3.1')
     default:
-      throw new HttpFailure(404, '404 page not found')
+      return sendJson(
+        response,
+        404,
+        failureStatus(404, `the kubelet of a lab has no ${url.pathname}. ${PAGES}`),
+      )
   }
+}
+
+const PAGES =
+  'It has /configz, /healthz, /pods, /metrics/resource and /stats/summary; for its log, type ssh NODE journalctl -u kubelet'
+
+function sendJson(response: ServerResponse, status: number, body: object): void {
+  response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(body))
 }
 
 async function sendLog(

@@ -8,7 +8,7 @@ import { serveAttach } from '../exec/attach-session.ts'
 import { EXEC_PROTOCOLS, execRequest, protocolOf, serveExec } from '../exec/exec-session.ts'
 import type { ExecRequest } from '../exec/exec-session.ts'
 import { PORT_FORWARD_PROTOCOL, servePortForward } from '../exec/port-forward.ts'
-import { HttpFailure, authorize } from './http-failure.ts'
+import { HttpFailure, authorize, failureStatus } from './http-failure.ts'
 import type { ServingContext } from './serving-context.ts'
 
 const NOT_SPOKEN = 'this kubelet supports only SPDY/3.1, for exec, attach and port-forward'
@@ -91,14 +91,10 @@ function anyProcessOf(context: ServingContext, names: readonly string[]): Runnin
   throw new HttpFailure(500, `there is no process in pod "${name}" to connect to: ${why}`)
 }
 
-/**
- * Refuses a request. The answer is a Status object, because kubectl shows its message; for plain text, kubectl would
- * print "unknown error".
- */
+/** Refuses a request with a Status object. */
 export function refuse(socket: Duplex, error: unknown): void {
   const code = error instanceof HttpFailure ? error.status : 500
-  const status = { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', code }
-  const body = JSON.stringify({ ...status, message: errorBody(error).message })
+  const body = JSON.stringify(failureStatus(code, errorBody(error).message))
   const head = `content-type: application/json\r\ncontent-length: ${Buffer.byteLength(body)}`
   socket.end(`HTTP/1.1 ${code} Refused\r\n${head}\r\nconnection: close\r\n\r\n${body}`)
 }
