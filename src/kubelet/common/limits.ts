@@ -21,6 +21,9 @@ export const BACK_OFF_MIN_MS = 10_000
 export const BACK_OFF_MAX_MS = 300_000
 export const BACK_OFF_FORGET_MS = 2 * BACK_OFF_MAX_MS
 
+/** A failed pull shows as `ErrImagePull` for this long, and then as `ImagePullBackOff` until the next attempt. */
+export const PULL_ERROR_SHOWN_MS = 5_000
+
 /** A manifest is read once its folder has been quiet for this long, because editors write in several steps. */
 export const MANIFEST_QUIET_MS = 50
 /** A manifest counts as removed only after this long, because replacing a file by a rename can leave a short gap. */

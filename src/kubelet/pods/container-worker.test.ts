@@ -254,3 +254,16 @@ test('kubectl debug works while a Pod is still initializing', async () => {
   worker.update(podOf({}, { initContainers, ephemeralContainers }))
   await until(() => expect(node.components()).toContain('pod/default/web/looks'))
 })
+
+test('a container whose new image does not exist waits, and runs again when the image is corrected', async () => {
+  worker = workerOf(node, podOf({}), { event })
+  await until(() => expect(main()?.state).toHaveProperty('running'))
+  worker.update(podOf({ image: 'nginx:doesnotexist' }))
+  await until(() =>
+    expect(main()?.state?.waiting?.reason).toMatch(/^(ErrImagePull|ImagePullBackOff)$/),
+  )
+  expect(events.join('\n')).toContain('Failed Failed to pull image "nginx:doesnotexist"')
+  expect(node.started).toHaveLength(1)
+  worker.update(podOf({}))
+  await until(() => expect(main()).toMatchObject({ restartCount: 1, state: { running: {} } }))
+})

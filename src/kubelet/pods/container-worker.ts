@@ -7,6 +7,7 @@ import type { ContainerProbes } from '../probes/container-probes.ts'
 import { createStop } from './container-stop.ts'
 import type { Container, ContainerExit } from '../runtime/container.ts'
 import { containerRequest } from './container-request.ts'
+import { createImagePull } from './image-pull.ts'
 import { statusAfterPowerLoss } from './status-after-power-loss.ts'
 import { CONFIG_RETRY_MS, POST_START_MAX_MS } from '../common/limits.ts'
 import type { ContainerView } from './pod-status.ts'
@@ -30,6 +31,10 @@ export function createContainerWorker(
   const stopRun = createStop(context, (message) =>
     event('Warning', 'FailedPreStopHook', `PreStopHook failed: ${message}`),
   )
+  const pull = createImagePull((type, reason, message) => {
+    if (type === 'Warning') journal.error(`"Error syncing pod" ${label}`, new Error(message))
+    event(type, reason, message)
+  })
   let backOff: BackOff | undefined
   let waiting: ContainerView['waiting']
   /** Id of the run whose probes and exit this worker follows. */
@@ -64,6 +69,13 @@ export function createContainerWorker(
     if (run?.exit) {
       stopProbing()
       if (!runsAgain(run, run.exit)) return null
+    }
+    const failedPull = pull(spec, Date.now())
+    if (failedPull) {
+      waiting = failedPull.waiting
+      return failedPull.until
+    }
+    if (run?.exit) {
       const since = countedFrom(run, run.exit)
       if (since !== null) {
         const at = restartAt(backOff, since)

@@ -17,7 +17,7 @@ test('an image is unknown if the lab does not have its program', () => {
   expect(knownImages('/programs', () => false)(coredns)).toBeNull()
 })
 
-test('images of the control plane and the web server are known with any tag, and others are not', () => {
+test('images of the control plane and the web server have a program whatever the tag is, and others are not', () => {
   const images = knownImages('/programs')
   expect(images('registry.k8s.io/kube-apiserver:v9')?.entrypoint).toEqual(['kube-apiserver'])
   expect(images('halab.dev/web:2')?.entrypoint).toEqual(['/programs/halab-web'])
