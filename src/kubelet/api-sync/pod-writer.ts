@@ -6,6 +6,7 @@ import { CONFIG_HASH, CONFIG_MIRROR, isMirror } from '../pods/manifest.ts'
 import { mirrorPod } from './mirror-pod.ts'
 import { nameOf } from '../common/pod-name.ts'
 import type { PodWorker } from '../pods/pod-worker.ts'
+import { RESIZE_PENDING } from '../pods/resize.ts'
 import type { LoopContext } from '../common/repeat.ts'
 import { createRetries } from '../common/retries.ts'
 import { podStatusDiffers } from './status-diff.ts'
@@ -121,7 +122,7 @@ export async function writeStatus(
   pod: KubePod,
   status: KubePodStatus,
 ): Promise<KubePod | null> {
-  const body = { metadata: { uid: pod.metadata?.uid }, status: statusPatch(status) }
+  const body = { metadata: { uid: pod.metadata?.uid }, status: statusPatch(status, pod.status) }
   try {
     return await client.patch<KubePod>(`${pathOf(pod)}/status`, body, 'strategic')
   } catch (error) {
@@ -150,14 +151,18 @@ export async function deletePod(
  * this patch sets missing fields of conditions to null, and replaces the lists of addresses. It also clears an old
  * `podIP`, because the API server would otherwise add that address to the list again.
  */
-function statusPatch(status: KubePodStatus): object {
+function statusPatch(status: KubePodStatus, held: KubePodStatus = {}): object {
+  const isPending = ({ conditions = [] }: KubePodStatus) =>
+    conditions.some(({ type }) => type === RESIZE_PENDING)
+  const ended =
+    isPending(held) && !isPending(status) ? [{ type: RESIZE_PENDING, $patch: 'delete' }] : []
   const unsaid = { lastProbeTime: null, reason: null, message: null }
   const replace = { $patch: 'replace' }
   return {
     // Clear the old `reason` and `message` unless the new status sets them. They may say that containers are simulated,
     // which is wrong once real containers run.
     ...{ reason: null, message: null, podIP: null, ...status },
-    conditions: status.conditions?.map((condition) => ({ ...unsaid, ...condition })),
+    conditions: [...(status.conditions ?? []).map((each) => ({ ...unsaid, ...each })), ...ended],
     podIPs: [replace, ...(status.podIPs ?? [])],
     hostIPs: [replace, ...(status.hostIPs ?? [])],
   }

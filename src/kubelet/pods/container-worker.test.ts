@@ -267,3 +267,29 @@ test('a container whose new image does not exist waits, and runs again when the 
   worker.update(podOf({}))
   await until(() => expect(main()).toMatchObject({ restartCount: 1, state: { running: {} } }))
 })
+
+test('a resize shows in the status, restarts the container if its policy says so, and must fit on the node', async () => {
+  const resizePolicy = [{ resourceName: 'memory', restartPolicy: 'RestartContainer' }]
+  const sized = (cpu: string, memory: string) => ({
+    ...podOf({ resizePolicy, resources: { requests: { cpu, memory } } }),
+    status: worker?.status() ?? {},
+  })
+  worker = undefined
+  worker = workerOf(node, sized('100m', '10Mi'), { event })
+  await until(() => expect(main()?.state).toHaveProperty('running'))
+
+  worker.update(sized('200m', '10Mi'))
+  await until(() => expect(events.join()).toContain('ResizeCompleted'))
+  const requests = { cpu: '200m', memory: '10Mi' }
+  expect(main()).toMatchObject({ resources: { requests }, allocatedResources: requests })
+  expect(events.join()).not.toContain('Killing')
+
+  const pending = () => worker?.status().conditions?.find(({ type }) => type === 'PodResizePending')
+  worker.update(sized('1000', '10Mi'))
+  expect(pending()).toMatchObject({ status: 'True', reason: 'Infeasible' })
+  expect(main()?.resources).toEqual({ requests })
+
+  worker.update(sized('200m', '20Mi'))
+  await until(() => expect(main()).toMatchObject({ restartCount: 1, state: { running: {} } }))
+  expect(pending()).toBeUndefined()
+})

@@ -12,6 +12,7 @@ import { statusAfterPowerLoss } from './status-after-power-loss.ts'
 import { CONFIG_RETRY_MS, POST_START_MAX_MS } from '../common/limits.ts'
 import type { ContainerView } from './pod-status.ts'
 import { type Hook, runHook } from '../probes/hooks.ts'
+import { changedResources, grantedResources, restartsForResize } from './resize.ts'
 import { restarts } from './restart-policy.ts'
 import type { ContainerWorker, ContainerWorkerContext, Role } from './worker-context.ts'
 const CREATING = { reason: 'ContainerCreating' }
@@ -48,6 +49,10 @@ export function createContainerWorker(
    */
   let condemned = ''
 
+  const granted = () => grantedResources(pod(), asWritten(), context.allocatable)
+  /** The container's resources at the last sync. */
+  let resources = granted()
+
   const latest = () => runtime.latest(identity.uid, spec.name)
   const runsOfIt = () => runtime.containers(identity.uid).filter(({ name }) => name === spec.name)
   /**
@@ -59,11 +64,16 @@ export function createContainerWorker(
 
   async function sync(address: string): Promise<number | null> {
     spec = asWritten()
+    const resized = changedResources(resources, granted())
+    resources = granted()
     const run = latest()
     if (!run && lost) return null
     if (run && !run.exit) {
       follow(run, address)
-      if (run.image !== (spec.image ?? '')) replace(run)
+      if (run.image !== (spec.image ?? '')) replace(run, 'definition changed, will be restarted')
+      if (restartsForResize(spec, resized)) replace(run, 'resize requires restart')
+      if (resized.length > 0)
+        event('Normal', 'ResizeCompleted', `Pod resize completed: ${JSON.stringify(resources)}`)
       return null
     }
     if (run?.exit) {
@@ -117,12 +127,12 @@ export function createContainerWorker(
     return all.find(({ name }) => name === initial.name) ?? initial
   }
 
-  function replace(run: Container): void {
+  function replace(run: Container, why: string): void {
     if (condemned === run.id || mustComplete || role === 'ephemeral') return
     condemned = run.id
     // The back-off of the old image must not delay the new one.
     backOff = undefined
-    event('Normal', 'Killing', `Container ${spec.name} definition changed, will be restarted`)
+    event('Normal', 'Killing', `Container ${spec.name} ${why}`)
     void stop(podGraceMs())
   }
 
@@ -305,6 +315,7 @@ export function createContainerWorker(
     const last = waits && current?.exit ? current : before
     return {
       spec,
+      ...(role !== 'ephemeral' && { resources: granted() }),
       current,
       before: last?.exit ? { run: last, exit: last.exit } : undefined,
       waiting: waits ?? (current || ended ? undefined : beginning()),

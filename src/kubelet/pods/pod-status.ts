@@ -8,11 +8,14 @@ import type {
 } from '../../kube/index.ts'
 import type { Container, ContainerExit, Run } from '../runtime/container.ts'
 import { POWER_LOST } from './status-after-power-loss.ts'
+import { RESIZE_PENDING, type Resources } from './resize.ts'
 import { restarts } from './restart-policy.ts'
 
 /** One container of a Pod as the kubelet sees it now. */
 export interface ContainerView {
   readonly spec: KubeContainer
+  /** The resources that the container has. After a resize that does not fit, they differ from those of `spec`. */
+  readonly resources?: Resources
   /** The container's last run. Undefined before the first run. */
   readonly current: Run | undefined
   /** The run before `current`, and its exit. */
@@ -40,6 +43,8 @@ export interface PodView {
   readonly ended: boolean
   /** The reason why the Pod does not run as it should, whatever the state of its containers is. */
   readonly failure?: PodFailure
+  /** The reason why the Pod cannot have the size that its spec asks for. */
+  readonly infeasibleResize?: string | null
   /** The conditions that were published last. Conditions that did not change keep their transition time. */
   readonly previous: readonly KubePodCondition[]
   readonly now: Date
@@ -91,12 +96,14 @@ export function podStatus(view: PodView): KubePodStatus {
 }
 
 function containerStatus(view: ContainerView): KubeContainerStatus {
-  const { spec, current, before } = view
+  const { spec, current, before, resources } = view
   return {
     name: spec.name,
     image: current?.image ?? spec.image ?? '',
     imageID: current ? `${current.simulated ? 'simulated' : 'halab'}://${current.image}` : '',
     ...(current && { containerID: containerId(current) }),
+    ...(resources?.requests && { allocatedResources: resources.requests }),
+    ...(resources && current && { resources }),
     restartCount: current?.restart ?? 0,
     ready: view.ready,
     started: view.started,
@@ -219,18 +226,24 @@ function conditions(view: PodView, statuses: readonly KubeContainerStatus[]): Ku
     ['PodScheduled', true],
   ]
   const { generation } = view.pod.metadata ?? {}
-  return all.map(([type, holds, because]) => {
-    const status = holds ? 'True' : 'False'
-    const old = view.previous.find((condition) => condition.type === type)
+  const condition = (type: string, status: string, because?: object): KubePodCondition => {
+    const old = view.previous.find((each) => each.type === type)
     return {
       type,
       status,
       ...(generation !== undefined && { observedGeneration: generation }),
       lastTransitionTime:
         (old?.status === status ? old.lastTransitionTime : undefined) ?? seconds(view.now),
-      ...(!holds && because),
+      ...because,
     }
-  })
+  }
+  const { infeasibleResize: message } = view
+  return [
+    ...(message ? [condition(RESIZE_PENDING, 'True', { reason: 'Infeasible', message })] : []),
+    ...all.map(([type, holds, because]) =>
+      holds ? condition(type, 'True') : condition(type, 'False', because),
+    ),
+  ]
 }
 
 function isTrue(list: readonly KubePodCondition[] | undefined, type: string): boolean {

@@ -14,6 +14,7 @@ import { podStatus } from './pod-status.ts'
 import type { PodFailure } from './pod-status.ts'
 import { refusal, unenforced } from './refusal.ts'
 import { refusedContainer } from './refused-container.ts'
+import { infeasibleResize } from './resize.ts'
 import type { PodIdentity } from '../runtime/container-spec.ts'
 import type { WorkerContext, ContainerWorker } from './worker-context.ts'
 
@@ -287,6 +288,7 @@ export function createPodWorker(
       ended,
       ...(refused !== null && { failure: { reason: UNSUPPORTED, message: refused } }),
       ...(failure && { failure }),
+      infeasibleResize: infeasibleResize(pod, context.allocatable),
       previous: conditions,
       now: new Date(),
     })
