@@ -14,6 +14,7 @@ import type { ContainerView } from './pod-status.ts'
 import { type Hook, runHook } from '../probes/hooks.ts'
 import { changedResources, grantedResources, restartsForResize } from './resize.ts'
 import { restarts } from './restart-policy.ts'
+import { unmountedFlags } from '../volumes/index.ts'
 import type { ContainerWorker, ContainerWorkerContext, Role } from './worker-context.ts'
 const CREATING = { reason: 'ContainerCreating' }
 
@@ -230,12 +231,20 @@ export function createContainerWorker(
     }
     event('Normal', 'Created', 'Container created')
     event('Normal', 'Started', 'Container started')
-    if (!run.simulated) return
+    if (!run.simulated) return warnOfUnmounted()
     event(
       'Normal',
       'Simulated',
       `This container is simulated: halab has no program for the image ${run.image}`,
     )
+  }
+
+  function warnOfUnmounted(): void {
+    if (context.source !== 'file') return
+    for (const warning of unmountedFlags(spec)) {
+      journal.error(`"Path is not mounted" ${label}`, new Error(warning))
+      event('Warning', 'NotMounted', warning)
+    }
   }
 
   /** Starts the probes of a run and waits for its exit. Repeated calls for the same run do nothing. */
