@@ -77,6 +77,8 @@ export const PORTS = {
   kubeProxyHealth: 10256,
 } as const
 
+/** Folders in / for an administrator's own files, such as snapshots. Like /var, they survive a loss of power. */
+export const SPARE_FOLDERS = ['/opt', '/srv', '/mnt', '/backup', '/data'] as const
 export const PKI = '/etc/kubernetes/pki'
 export const MANIFESTS = '/etc/kubernetes/manifests'
 export const ETCD_DATA = '/var/lib/etcd'

@@ -2,6 +2,7 @@
 import type { NodeSummary } from '../wire/lab.ts'
 import { readable } from './base-system.ts'
 import { homeOf } from './environment.ts'
+import { SPARE_FOLDERS } from './facts.ts'
 import type { NodeFile } from './spec.ts'
 
 /** Where the programs of the nodes come from. A shell prints this when a command is not found. */
@@ -15,9 +16,11 @@ export function shellFiles(
   programsFrom: keyof typeof PROGRAMS_FROM = 'machine',
 ): Record<string, NodeFile> {
   const home = homeOf(node)
+  const writable = node.role === 'workstation' ? [home, '/tmp'] : [home, '/var', ...SPARE_FOLDERS]
+  const own = programsFrom === 'machine' ? explainingMkdir(writable) : ''
   return {
     '/etc/profile': readable(PROFILE),
-    '/etc/profile.d/halab.sh': readable(interactive(PROGRAMS_FROM[programsFrom])),
+    '/etc/profile.d/halab.sh': readable(interactive(PROGRAMS_FROM[programsFrom]) + own),
     [`${home}/.bashrc`]: readable('. /etc/profile.d/halab.sh\n'),
     [`${home}/.profile`]: readable('[ -n "$BASH_VERSION" ] && [ -f ~/.bashrc ] && . ~/.bashrc\n'),
   }
@@ -82,4 +85,30 @@ _halab_completion() {
   return 124
 }
 complete -F _halab_completion kubectl k etcdctl etcdutl
+
+# Completes the commands of lab, which its help lists, and the names of nodes and components.
+_halab_lab() {
+  local typed=$2 words=
+  if [ "$COMP_CWORD" = 1 ]; then
+    words=$(lab help | sed -nE 's/^  lab ([a-z-]+)( \\| ([a-z-]+))?.*/\\1 \\3/p')
+  elif [[ $typed = cp-*/* ]]; then
+    words=$(echo "\${typed%%/*}"/{etcd,kube-apiserver,kube-controller-manager,kube-scheduler})
+  elif [[ \${COMP_WORDS[1]} =~ ^(power-.*|freeze|thaw|kill|term|unplug|plug)$ ]]; then
+    words=$(grep -oE '\\<(cp|w|lb|etcd)-[0-9]+$' /etc/hosts)
+  fi
+  mapfile -t COMPREPLY < <(compgen -W "$words" -- "$typed")
+}
+complete -F _halab_lab lab
+`
+
+/** "Read-only file system" looks like a broken disk, so `mkdir` in a shell also says where files can go. */
+const explainingMkdir = (writable: readonly string[]) => `
+mkdir() {
+  command mkdir "$@" && return
+  local status=$? path=\${!#}
+  if [[ $path = /usr/* || ($path = /* && ! -e /$(cut -d/ -f2 <<<"$path")) ]]; then
+    echo 'In a lab, / and /usr are read-only. Keep your files in one of these: ${writable.join(' ')}' >&2
+  fi
+  return $status
+}
 `

@@ -46,6 +46,14 @@ test('nothing of the host is writable, and its home and root folders are not vis
   }
 })
 
+test('root has folders for its own files, and /opt does not hide halab’s programs', () => {
+  const args = sandbox(controlPlane).join(' ')
+  expect(args).toContain('--bind /mnt/lab/nodes/cp-1/backup /backup')
+  expect(args).toMatch(
+    /cp-1\/opt \/opt .*--tmpfs \/opt\/halab .* \/opt\/halab\/bin .*--remount-ro \/opt\/halab /,
+  )
+})
+
 test('programs on a node reach its journal through /dev/log, but the workstation has none', () => {
   const args = sandbox(controlPlane)
   const link = args.indexOf('/dev/log')

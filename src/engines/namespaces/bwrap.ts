@@ -1,7 +1,7 @@
 /**
  * A node's sandbox as bubblewrap arguments. The function is pure, so that what a node may see can be read and tested.
  */
-import { SYSLOG_SOCKET } from '../../cluster/facts.ts'
+import { SPARE_FOLDERS, SYSLOG_SOCKET } from '../../cluster/facts.ts'
 import type { NodeSummary } from '../../wire/lab.ts'
 import { paths } from './paths.ts'
 
@@ -69,14 +69,17 @@ export function bwrapArgs(options: SandboxOptions): string[] {
     ...['--perms', '0755', ...size(64), '--tmpfs', '/run'],
     ...['--bind', `${own}/etc`, '/etc', '--bind', `${own}/var`, '/var'],
     ...['--bind', `${own}/root`, '/root', '--bind', `${own}/home`, '/home'],
+    ...(learner ? [] : SPARE_FOLDERS.flatMap((path) => ['--bind', own + path, path])),
     ...options.hostEtc.flatMap((path) => ['--ro-bind', path, path]),
+    // A new file system, so that the mount points below are never files that root on the node has left in /opt.
+    ...['--tmpfs', '/opt/halab'],
     ...['--ro-bind', paths.binaries, '/opt/halab/kubernetes'],
     ...['--ro-bind', paths.sets, '/opt/halab/sets'],
     ...['--ro-bind', paths.shownPrograms, '/opt/halab/bin'],
     ...['--ro-bind', paths.sources, '/opt/halab/src'],
     ...['--ro-bind', paths.nodeProgram, '/opt/halab/node'],
     ...['--ro-bind', paths.shownSockets, '/run/halab'],
-    ...['--remount-ro', '/', '--chdir', '/'],
+    ...['--remount-ro', '/opt/halab', '--remount-ro', '/', '--chdir', '/'],
     ...['--json-status-fd', String(options.statusFd)],
     // Reports that the sandbox is complete, then keeps it alive and reaps orphans. As PID 1 it cannot be killed from
     // the node.
