@@ -17,7 +17,9 @@ export async function show({ init, call, options, names }: Question): Promise<nu
     if (i > 0) call.out('\n')
     const properties = await propertiesOf(init, name)
     for (const [key, value] of Object.entries(properties)) {
-      if (wanted.length > 0 && !wanted.includes(key)) continue
+      // The shell's completion asks for `CanStart=yes`, which selects the property only if it has this value.
+      const isWanted = wanted.includes(key) || wanted.includes(`${key}=${value}`)
+      if (wanted.length > 0 && !isWanted) continue
       call.out(bare ? `${value}\n` : `${key}=${value}\n`)
     }
   }
@@ -46,6 +48,9 @@ async function propertiesOf(init: Init, name: string): Promise<Record<string, st
     FragmentPath: `/etc/systemd/system/${id}`,
     UnitFileState: await fileState(init, unit),
     StateChangeTimestamp: now.since ? timeText(now.since) : '',
+    CanStart: unit.settings && !unit.isMasked ? 'yes' : 'no',
+    CanStop: 'yes',
+    CanReload: unit.settings?.reload.length ? 'yes' : 'no',
     NeedDaemonReload: (await init.changedOnDisk(unit)) ? 'yes' : 'no',
   }
 }

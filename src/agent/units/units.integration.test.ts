@@ -68,6 +68,19 @@ test('enabled units start with the node, and the evidence shows who stopped them
   expect(running.out).toMatch(/Active: active \(running\) since .* UTC; .* ago\n/)
   expect(running.out).toMatch(/lb-1 systemd\[1\]: Started web.service - Test of web\.\n$/)
 
+  // This is how the shell's completion finds the units that can be stopped.
+  const stoppable = await ctl(
+    'show',
+    '--property',
+    'Names,ActiveState=active,CanStop=yes',
+    '--',
+    'web',
+    'idle',
+  )
+  expect(stoppable.out).toBe(
+    'Names=web.service\nActiveState=active\nCanStop=yes\n\nNames=idle.service\nCanStop=yes\n',
+  )
+
   expect(await ctl('stop', 'web')).toEqual({ code: 0, out: '', err: '' })
   expect(node.started[0]?.by).toEqual(['SIGTERM learner', 'SIGCONT learner'])
   const stopped = await ctl('status', 'web')
