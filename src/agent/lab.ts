@@ -241,6 +241,7 @@ class RunningLab implements Lab {
             topology: this.spec.topology,
             ...(this.spec.timers && { timers: this.spec.timers }),
           },
+          addons: this.spec.addons ?? [],
           files,
           io: engineIo({
             log: this.log,

@@ -2,6 +2,8 @@ import { join } from 'node:path'
 import type { Node } from '../engines/types.ts'
 import { createKubeClient } from '../kube/index.ts'
 import type { KubeClient, KubePod } from '../kube/index.ts'
+import type { Addon } from '../wire/addons.ts'
+import { warnOfService } from './api-sync/service-warning.ts'
 import { followApiPods } from './api-sync/api-pods.ts'
 import type { ApiPods } from './api-sync/api-pods.ts'
 import type { ContainerRuntime } from './runtime/container-runtime.ts'
@@ -34,6 +36,8 @@ export interface KubeletOptions {
   readonly api?: KubeletApi
   /** Resolves when that server is up. If absent, requests are repeated until the server answers. */
   readonly serverUp?: Promise<void>
+  /** All addons of the lab. If given, the kubelet warns of new Services that cannot work without others. */
+  readonly addons?: readonly Addon[]
   readonly serving: ServingIdentity
   /**
    * Folder where the agent creates Unix sockets. The path must be short, because a socket's path has at most 107 bytes.
@@ -83,7 +87,9 @@ export async function startKubelet(options: KubeletOptions): Promise<Kubelet> {
   const events = createEventWriter(client, node.name, signal)
   const allocatable = facts
   const objects = createApiObjects(client, signal)
-  const services = createServices(client, { activity, signal })
+  const services = createServices(client, { activity, signal }, (service) => {
+    if (options.addons) void warnOfService(client, options.addons, service)
+  })
   const tokens = createTokens(client, signal)
   let api: ApiPods | null = null
   const pods = createPods({

@@ -30,6 +30,8 @@ import { createNodeServices, type NodeServices } from './services.ts'
 export interface BootOptions {
   readonly engine: Engine
   readonly spec: ClusterSpec
+  /** The addons that the lab installs after the boot. */
+  readonly addons?: readonly Addon[]
   readonly binaries: string
   /**
    * Path of the golden snapshot that etcd starts from. If absent, etcd starts empty, which is how the golden snapshot
@@ -143,7 +145,7 @@ interface Beginning {
  */
 function nodeStarter(
   { making, services, servers }: Beginning,
-  { spec, socketDir, io, changePower }: BootOptions,
+  { spec, addons = [], socketDir, io, changePower }: BootOptions,
 ) {
   return async (node: Node, manifests: readonly string[]): Promise<void> => {
     const [files] = await Promise.all([making, node.powerOn()])
@@ -152,6 +154,7 @@ function nodeStarter(
     for (const name of manifests) placeManifest(node, kit.files, name)
     const service = createNodeServices(node, {
       topology: spec.topology,
+      addons,
       credentials: files.agent,
       units: unitsOf(node, spec),
       socketDir,

@@ -5,6 +5,7 @@ import { paths } from '../../engines/namespaces/paths.ts'
 import type { EngineIo } from '../../engines/types.ts'
 import type { ClusterSpec } from '../../cluster/index.ts'
 import { HalabError } from '../../errors.ts'
+import type { Addon } from '../../wire/addons.ts'
 import type { EngineName } from '../../wire/lab.ts'
 import { bootCluster, type BootedCluster, type ChangePower } from './boot.ts'
 import type { FilesMaker } from './cluster-files.ts'
@@ -12,6 +13,7 @@ import type { FilesMaker } from './cluster-files.ts'
 export interface BootRequest {
   readonly lab: string
   readonly spec: ClusterSpec
+  readonly addons: readonly Addon[]
   /** Makes the cluster's files. The boot disposes of this object. */
   readonly files: FilesMaker
   readonly io: EngineIo
@@ -36,10 +38,11 @@ const GOLDEN_COPY = `${paths.lab}/golden.db`
 const BOOTERS: Readonly<Partial<Record<EngineName, Booter>>> = {
   namespaces: {
     keep: (key) => copyFile(`${paths.golden}/${key}.db`, GOLDEN_COPY),
-    boot: ({ spec, files, io, changePower }, signal) =>
+    boot: ({ spec, addons, files, io, changePower }, signal) =>
       bootCluster(
         {
           ...{ engine: namespacesEngine, spec, files, io, changePower, binaries: paths.binaries },
+          addons,
           goldenPath: GOLDEN_COPY,
           socketDir: paths.sockets,
         },

@@ -3,6 +3,7 @@ import type { Node, Power } from '../../engines/types.ts'
 import type { Addon } from '../../wire/addons.ts'
 import { refuseServices } from './no-services.ts'
 
+const NO_DNS = /ip route add local 10\.96\.0\.10 /
 const exec = vi.fn<(node: string, command: string) => void>()
 const listeners: ((power: Power) => void | Promise<void>)[] = []
 beforeEach(() => {
@@ -26,10 +27,10 @@ const refuse = (addons: readonly Addon[], brings: readonly Addon[] = []) =>
 test('without kube-proxy, nodes refuse connections from Pods to Services, even after a reboot', async () => {
   await refuse([])
   const rule = /^ip rule add .* iif cni0 to 10\.96\.0\.0\/\d+ unreachable$/
-  const told = [
-    ['cp-1', expect.stringMatching(rule)],
-    ['w-1', expect.stringMatching(rule)],
-  ]
+  const told = ['cp-1', 'w-1'].flatMap((name) => [
+    [name, expect.stringMatching(rule)],
+    [name, expect.stringMatching(NO_DNS)],
+  ])
   expect(exec.mock.calls).toEqual(told)
   for (const listener of listeners) {
     await listener('off')
@@ -38,9 +39,16 @@ test('without kube-proxy, nodes refuse connections from Pods to Services, even a
   expect(exec.mock.calls).toEqual([...told, ...told])
 })
 
-test('with kube-proxy, connections to Services are not refused', async () => {
+test('with kube-proxy alone, only DNS queries are refused', async () => {
   await refuse(['kube-proxy'])
-  // Here, the engine's machines come with a kube-proxy of their own.
-  await refuse([], ['kube-proxy'])
+  expect(exec.mock.calls).toEqual(
+    ['cp-1', 'w-1'].map((name) => [name, expect.stringMatching(NO_DNS)]),
+  )
+})
+
+test('with kube-proxy and DNS, nothing is refused', async () => {
+  await refuse(['dns'])
+  // Here, the engine's machines come with both.
+  await refuse([], ['kube-proxy', 'dns'])
   expect(exec).not.toHaveBeenCalled()
 })

@@ -1,8 +1,8 @@
 /**
  * Makes connections to Services fail immediately in a cluster without kube-proxy, where the addresses of Services lead
- * nowhere. Otherwise, clients would wait for a timeout.
+ * nowhere, and lookups of names in a cluster without DNS. Otherwise, clients would wait for a timeout.
  */
-import { SERVICE_CIDR } from '../../cluster/facts.ts'
+import { CLUSTER_DNS_ADDRESS, SERVICE_CIDR } from '../../cluster/facts.ts'
 import { hasKubelet } from '../../cluster/layout.ts'
 import type { Node } from '../../engines/types.ts'
 import { type Addon, withNeeded } from '../../wire/addons.ts'
@@ -16,11 +16,24 @@ import type { BootedCluster } from './boot.ts'
  */
 const RULE = ['ip', 'rule', 'add', 'pref', '100', 'iif', 'cni0', 'to', SERVICE_CIDR, 'unreachable']
 
+/**
+ * Makes the node itself refuse queries to the cluster's DNS address. Resolvers ignore "Network is unreachable", and
+ * stop only at "Connection refused". The kernel would send only one refusal per second, and a lookup needs several.
+ */
+const NO_DNS = [
+  ...['sh', '-c'],
+  `ip route add local ${CLUSTER_DNS_ADDRESS} dev lo; echo 0 >/proc/sys/net/ipv4/icmp_ratelimit`,
+]
+
 export async function refuseServices(
   { cluster, brings = [] }: Pick<BootedCluster, 'cluster' | 'brings'>,
   addons: readonly Addon[],
 ): Promise<void> {
-  if (withNeeded([...addons, ...brings]).includes('kube-proxy')) return
+  const all = withNeeded([...addons, ...brings])
+  if (all.includes('dns')) return
+  const commands = all.includes('kube-proxy') ? [NO_DNS] : [RULE, NO_DNS]
+  // Errors are ignored: the kernel may not support such rules, or the node may have just lost its power.
+  const refuse = (node: Node) => Promise.allSettled(commands.map(async (argv) => node.exec(argv)))
   await Promise.all(
     [...cluster.nodes.values()].filter(hasKubelet).map((node) => {
       node.onPower(async (power) => {
@@ -30,6 +43,3 @@ export async function refuseServices(
     }),
   )
 }
-
-/** Errors are ignored: the kernel may not support such rules, or the node may have just lost its power. */
-const refuse = (node: Node) => node.exec(RULE).catch(() => undefined)

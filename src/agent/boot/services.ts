@@ -12,6 +12,7 @@ import {
   type ContainerRuntime,
   type Kubelet,
 } from '../../kubelet/index.ts'
+import { type Addon, withNeeded } from '../../wire/addons.ts'
 import type { Topology } from '../../wire/lab.ts'
 import { exposeSsh } from '../ssh/listener.ts'
 import {
@@ -32,6 +33,7 @@ export interface NodeServices {
 
 export interface ServiceOptions {
   readonly topology: Topology
+  readonly addons: readonly Addon[]
   readonly credentials: AgentCredentials
   /** Credentials of the node's kubelet; absent on nodes without a kubelet. */
   readonly kubelet?: KubeletCredentials
@@ -75,6 +77,7 @@ export function createNodeServices(node: Node, options: ServiceOptions): NodeSer
       node,
       runtime,
       serverUp: options.serverUp,
+      addons: withNeeded(options.addons),
       serving: { ...credentials.kubeletServing, ca: options.credentials.ca },
       socketDir: options.socketDir,
       admin: () =>

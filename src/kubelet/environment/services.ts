@@ -17,7 +17,12 @@ export interface Services {
   variables(pod: KubePod, source: PodSource): Promise<Record<string, string>>
 }
 
-export function createServices(client: KubeClient, { activity, signal }: LoopContext): Services {
+/** `onAdded` is called with each Service that is created while the kubelet watches. */
+export function createServices(
+  client: KubeClient,
+  { activity, signal }: LoopContext,
+  onAdded: (service: KubeService) => void,
+): Services {
   const held = new Map<string, KubeService>()
   let synced = false
   const known = Promise.withResolvers<void>()
@@ -31,6 +36,7 @@ export function createServices(client: KubeClient, { activity, signal }: LoopCon
         known.resolve()
       },
       onEvent({ type, object }: { type: string; object: KubeService }) {
+        if (type === 'ADDED') onAdded(object)
         if (type === 'DELETED') held.delete(nameOf(object))
         else held.set(nameOf(object), object)
       },

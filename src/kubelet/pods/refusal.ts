@@ -30,7 +30,7 @@ export function refusal(pod: KubePod, images: ImageTable): string | null {
     ? undefined
     : all.flatMap(({ ports }) => ports ?? []).find(({ hostPort }) => hostPort)
   if (published)
-    return `the Pod sets hostPort ${published.hostPort}, which nodes of a lab do not support: use a Service of type NodePort`
+    return `the Pod sets hostPort ${published.hostPort}, which nodes of a lab do not support: use kubectl port-forward, or hostNetwork`
   for (const volume of spec?.volumes ?? []) {
     const why = volumeRefusal(volume)
     if (why) return `volume ${volume.name} is ${why}, and nodes of a lab cannot mount it`
