@@ -221,10 +221,7 @@ export function createContainerWorker(
 
   function announce(run: Container): void {
     journal.log(`"Started container" ${label} restart=${run.restart}`)
-    if (run.exit?.reason === 'StartError') {
-      event('Warning', 'Failed', `Error: failed to start: ${run.exit.message ?? ''}`)
-      return
-    }
+    if (run.exit?.reason === 'StartError') return
     if (!run.simulated) {
       const present = 'already present on machine and can be accessed by the pod'
       event('Normal', 'Pulled', `Container image "${spec.image}" ${present}`)
@@ -253,11 +250,12 @@ export function createContainerWorker(
     followed = run.id
     stopProbing()
     if (!run.simulated && !run.exit) probes = probe(run, address)
-    void run.exited.then(({ exitCode, reason }) => {
+    void run.exited.then(({ exitCode, reason, message = '' }) => {
       if (followed !== run.id) return
       stopProbing()
       if (signal.aborted) return
       journal.log(`"Container died" ${label} exitCode=${exitCode} reason="${reason}"`)
+      if (reason === 'StartError') event('Warning', 'Failed', `Error: failed to start: ${message}`)
       statusChanged()
       context.requestSync()
     })

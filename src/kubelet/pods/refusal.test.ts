@@ -81,11 +81,11 @@ test('settings without an effect are listed', () => {
     },
   }
   const volumes = [{ name: 'a', emptyDir: { medium: 'Memory', sizeLimit: '9Mi' } }]
-  const securityContext = { fsGroup: 9, supplementalGroups: [9] }
+  const securityContext = { runAsUser: 9, fsGroup: 9, supplementalGroups: [9] }
   const spec = { volumes, securityContext, hostUsers: false }
   expect(unenforced(pod(container, spec))).toEqual([
     'resources.limits',
-    ...['runAsUser', 'runAsGroup', 'fsGroup', 'supplementalGroups'],
+    ...['runAsUser', 'runAsNonRoot', 'runAsGroup', 'fsGroup', 'supplementalGroups'],
     ...['readOnlyRootFilesystem', 'capabilities', 'seccompProfile', 'hostUsers'],
     ...['emptyDir.sizeLimit', 'emptyDir.medium'],
   ])

@@ -86,11 +86,12 @@ export function unenforced(pod: KubePod): string[] {
     [
       'runAsUser',
       spec?.securityContext?.runAsUser !== undefined ||
-        spec?.securityContext?.runAsNonRoot === true ||
-        some(
-          ({ securityContext }) =>
-            securityContext?.runAsUser !== undefined || securityContext?.runAsNonRoot === true,
-        ),
+        some(({ securityContext }) => securityContext?.runAsUser !== undefined),
+    ],
+    [
+      'runAsNonRoot',
+      spec?.securityContext?.runAsNonRoot === true ||
+        some(({ securityContext }) => securityContext?.runAsNonRoot === true),
     ],
     [
       'runAsGroup',

@@ -16,7 +16,9 @@ import {
   LONGEST_TIMER_MS,
   SIMULATED_START_MAX_MS,
   SIMULATED_START_MIN_MS,
+  TERMINATION_MESSAGE_BYTES,
 } from '../common/limits.ts'
+import { startError } from './start-error.ts'
 import { readLastWords } from './termination-message.ts'
 import type { ContainerSpec, PodIdentity } from './container-spec.ts'
 
@@ -105,7 +107,15 @@ async function runProcess(request: ContainerRequest, log: ContainerLog): Promise
   const { argv = [], env = {}, component = spec.name, cwd, mounts, pidsOf } = spec.process ?? {}
   const { stdin = false, stdinOnce = false, tty = false } = spec.process ?? {}
   const listeners = outputListeners(stdin || tty ? 'until-attached' : 'briefly')
+  let firstOutput = ''
+  const exitOf = (status: ExitStatus): ContainerExit => {
+    const exit = toExit(status)
+    const message = startError(argv[0] ?? '', exit.exitCode, firstOutput)
+    return message === null ? exit : notStarted(message)
+  }
   const onOutput: OutputListener = (stream, chunk) => {
+    if (!firstOutput.includes('\n') && firstOutput.length < TERMINATION_MESSAGE_BYTES)
+      firstOutput += chunk.toString('utf8', 0, TERMINATION_MESSAGE_BYTES)
     log.write(stream, chunk)
     listeners.tell(stream, chunk)
   }
@@ -127,21 +137,19 @@ async function runProcess(request: ContainerRequest, log: ContainerLog): Promise
       const process = { running: holder, env, ...(cwd && { cwd }) }
       const { startedAt } = holder
       return container(request, log, {
-        ...{ startedAt, ended: exited.then(toExit), kill, process, console, listeners },
+        ...{ startedAt, ended: exited.then(exitOf), kill, process, console, listeners },
       })
     }
     const running = await node.start({ ...wanted, onOutput })
     return container(request, log, {
       startedAt: running.startedAt,
-      ended: running.exited.then(toExit),
+      ended: running.exited.then(exitOf),
       kill: (signal, by) => running.signal(signal, by),
       process: { running, env, ...(cwd && { cwd }) },
       listeners,
     })
   } catch (error) {
-    const { message } = errorBody(error)
-    const failed = { exitCode: 128, reason: 'StartError', message, finishedAt: new Date() }
-    const ended = Promise.resolve(failed)
+    const ended = Promise.resolve(notStarted(errorBody(error).message))
     return container(request, log, { startedAt: new Date(), ended, kill: () => undefined })
   }
 }
@@ -229,6 +237,10 @@ function container(
       return exited
     },
   }
+}
+
+function notStarted(message: string): ContainerExit {
+  return { exitCode: 128, reason: 'StartError', message, finishedAt: new Date() }
 }
 
 function toExit({ code, signal }: ExitStatus): ContainerExit {
