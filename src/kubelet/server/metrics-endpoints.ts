@@ -48,7 +48,8 @@ export function metricsEndpoint(path: readonly string[]) {
   }
 }
 
-async function authorizeReading(
+/** Checks the client's token or, if it has none, its certificate. Throws HttpFailure 401 or 403. */
+export async function authorizeReading(
   { reviews }: ReadingContext,
   { socket, headers }: IncomingMessage,
   subresource: string,

@@ -9,6 +9,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { createAuthority, type Authority } from '../../cluster/certificates.ts'
 import { type ContainerRuntime, createContainerRuntime } from '../runtime/container-runtime.ts'
 import { serveKubelet } from './serving.ts'
+import type { Review } from './token-review.ts'
 import { createFakeNode, type FakeNode } from '../testing/fake-node.ts'
 import { createMeter } from '../usage/index.ts'
 
@@ -18,6 +19,7 @@ const TALKATIVE = {
   metadata: { uid: 'uid', name: 'web' },
   spec: { containers: [{ name: 'tmp', image: 'busybox', stdin: true }] },
 }
+const REVIEWS: Readonly<Record<string, Review>> = { admin: 'allowed', guest: 'forbidden' }
 const expose = vi.fn<FakeNode['expose']>(async () => undefined)
 let node: FakeNode
 let runtime: ContainerRuntime
@@ -43,7 +45,7 @@ beforeEach(async () => {
     runtime,
     identity: { ...own, ca: authority.pem.cert },
     socketPath,
-    reviews: { mayRead: async () => 'unknown' },
+    reviews: { mayRead: async (token, what) => (what === 'proxy' && REVIEWS[token]) || 'unknown' },
     meter: createMeter(node, runtime),
     memoryBytes: 1 << 30,
     pods: () => [TALKATIVE],
@@ -125,4 +127,15 @@ test.each([
   const client = await apiServer()
   client.write(`GET ${path} HTTP/1.1\r\nHost: w-1\r\nConnection: close\r\n\r\n`)
   expect(await text(client)).toMatch(answer)
+})
+
+test.each([
+  ['Authorization: Bearer admin', 200],
+  ['Authorization: Bearer guest', 403],
+  ['Authorization: Bearer forged', 401],
+  ['Accept: */*', 401],
+])('without a certificate, a request for /pods with "%s" gets %i', async (header, status) => {
+  const client = tls.connect({ path: socketPath, rejectUnauthorized: false })
+  client.write(`GET /pods HTTP/1.1\r\nHost: w-1\r\n${header}\r\nConnection: close\r\n\r\n`)
+  expect(await text(client)).toMatch(`HTTP/1.1 ${status} `)
 })

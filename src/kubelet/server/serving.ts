@@ -11,8 +11,8 @@ import type { KubePod } from '../../kube/index.ts'
 import { chosenLog } from './chosen-log.ts'
 import { logPath } from '../runtime/container-runtime.ts'
 import { containerStatusOf } from '../pods/container-status.ts'
-import { HttpFailure, authorize, failureStatus } from './http-failure.ts'
-import { metricsEndpoint } from './metrics-endpoints.ts'
+import { HttpFailure, failureStatus } from './http-failure.ts'
+import { authorizeReading, metricsEndpoint } from './metrics-endpoints.ts'
 import { readLog } from '../logs/log-reader.ts'
 import type { LogRequest } from '../logs/log-reader.ts'
 import { containerOf, refuse, simulatedWords, upgrade } from './streaming.ts'
@@ -89,7 +89,7 @@ async function answer(
     response.writeHead(200, { 'content-type': type }).end(text)
     return
   }
-  authorize(request.socket)
+  await authorizeReading(context, request, 'proxy')
   switch (route) {
     case 'healthz':
       response.end('ok')
