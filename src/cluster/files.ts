@@ -155,7 +155,9 @@ function controlPlaneFiles(
     ...pair(`${PKI}/apiserver-kubelet-client`, own.apiserverKubeletClient),
     ...pair(`${PKI}/apiserver-etcd-client`, own.apiserverEtcdClient),
     ...pair(`${PKI}/front-proxy-client`, own.frontProxyClient),
-    '/etc/kubernetes/admin.conf': secret(kubeconfigFor(pki, ENDPOINT.name, ADMIN, own.admin)),
+    '/etc/kubernetes/admin.conf': secret(
+      IN_MASTERS + kubeconfigFor(pki, ENDPOINT.name, ADMIN, own.admin),
+    ),
     '/etc/kubernetes/controller-manager.conf': secret(
       kubeconfigFor(pki, node.address, 'system:kube-controller-manager', own.controllerManager),
     ),
@@ -165,6 +167,9 @@ function controlPlaneFiles(
     ...(Object.fromEntries(manifests) as Files),
   }
 }
+
+const IN_MASTERS =
+  '# In a lab this user is in the group system:masters. With kubeadm it is in kubeadm:cluster-admins.\n'
 
 async function superAdminFile(pki: Pki): Promise<Files> {
   const config = kubeconfigFor(pki, ENDPOINT.name, SUPER_ADMIN, await pki.superAdmin())

@@ -14,7 +14,7 @@ import type { ContainerView } from './pod-status.ts'
 import { type Hook, runHook } from '../probes/hooks.ts'
 import { changedResources, grantedResources, restartsForResize } from './resize.ts'
 import { restarts } from './restart-policy.ts'
-import { unmountedFlags } from '../volumes/index.ts'
+import { startEvents } from './start-events.ts'
 import type { ContainerWorker, ContainerWorkerContext, Role } from './worker-context.ts'
 const CREATING = { reason: 'ContainerCreating' }
 
@@ -33,10 +33,12 @@ export function createContainerWorker(
   const stopRun = createStop(context, (message) =>
     event('Warning', 'FailedPreStopHook', `PreStopHook failed: ${message}`),
   )
-  const pull = createImagePull((type, reason, message) => {
-    if (type === 'Warning') journal.error(`"Error syncing pod" ${label}`, new Error(message))
+  /** Writes an Event. A warning also goes to the kubelet's log, which can be read while the API server is down. */
+  const report: typeof event = (type, reason, message) => {
+    if (type === 'Warning') journal.error(`"${reason}" ${label}`, new Error(message))
     event(type, reason, message)
-  })
+  }
+  const pull = createImagePull(report)
   let backOff: BackOff | undefined
   let waiting: ContainerView['waiting']
   /** Id of the run whose probes and exit this worker follows. */
@@ -176,7 +178,8 @@ export function createContainerWorker(
     if (signal.aborted) return null
     if (!request) return Date.now() + CONFIG_RETRY_MS
     const run = await runtime.start(identity, request, signal)
-    announce(run)
+    journal.log(`"Started container" ${label} restart=${run.restart}`)
+    for (const each of startEvents(run, spec, context.source)) report(...each)
     if (spec.lifecycle?.postStart) await postStart(run, spec.lifecycle.postStart, address)
     waiting = undefined
     follow(run, address)
@@ -217,31 +220,6 @@ export function createContainerWorker(
     event('Warning', 'Failed', `Error: ${message}`)
     waiting = { reason: 'CreateContainerConfigError', message }
     return null
-  }
-
-  function announce(run: Container): void {
-    journal.log(`"Started container" ${label} restart=${run.restart}`)
-    if (run.exit?.reason === 'StartError') return
-    if (!run.simulated) {
-      const present = 'already present on machine and can be accessed by the pod'
-      event('Normal', 'Pulled', `Container image "${spec.image}" ${present}`)
-    }
-    event('Normal', 'Created', 'Container created')
-    event('Normal', 'Started', 'Container started')
-    if (!run.simulated) return warnOfUnmounted()
-    event(
-      'Normal',
-      'Simulated',
-      `This container is simulated: halab has no program for the image ${run.image}`,
-    )
-  }
-
-  function warnOfUnmounted(): void {
-    if (context.source !== 'file') return
-    for (const warning of unmountedFlags(spec)) {
-      journal.error(`"Path is not mounted" ${label}`, new Error(warning))
-      event('Warning', 'NotMounted', warning)
-    }
   }
 
   /** Starts the probes of a run and waits for its exit. Repeated calls for the same run do nothing. */

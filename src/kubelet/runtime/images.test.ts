@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
+import { VERSIONS } from '../../cluster/facts.ts'
 import { containerArgv } from '../environment/environment.ts'
-import { knownImages, repositoryOf } from './images.ts'
+import { knownImages, repositoryOf, versionInstead } from './images.ts'
 
 test.each([
   ['registry.k8s.io/etcd:3.6.16-0', 'registry.k8s.io/etcd'],
@@ -38,4 +39,14 @@ test('Linkerd images are known only for the injector and the proxy', () => {
   const proxy = 'cr.l5d.io/linkerd/proxy:edge-26.6.3'
   expect(images(proxy)?.entrypoint).toEqual(['/programs/halab-linkerd-proxy'])
   expect(images(proxy, { command: ['/usr/lib/linkerd/linkerd2-proxy-init'] })).toBeNull()
+})
+
+test.each([
+  ['registry.k8s.io/kube-scheduler:v1.30.1', VERSIONS.kubernetes],
+  ['registry.k8s.io/etcd:3.5.21-0', VERSIONS.etcd],
+  [`registry.k8s.io/kube-scheduler:v${VERSIONS.kubernetes}`, null],
+  [`registry.k8s.io/etcd:${VERSIONS.etcd}-0`, null],
+  ['halab.dev/web:2', null],
+])('the version that runs instead of %s is %s', (image, version) => {
+  expect(versionInstead(image)).toBe(version)
 })

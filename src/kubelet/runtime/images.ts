@@ -1,4 +1,5 @@
 /** Knows the images for which halab has a program. Containers of all other images are simulated. */
+import { VERSIONS } from '../../cluster/facts.ts'
 import { KNATIVE_IMAGES } from '../../cluster/knative/index.ts'
 import type { KubeContainer } from '../../kube/index.ts'
 
@@ -95,6 +96,14 @@ function linkerdImages(
     ],
     ['cr.l5d.io/linkerd/proxy', ({ command }) => (command ? null : proxy)],
   ])
+}
+
+/** Returns the version that runs for an image of Kubernetes or etcd whose tag names another one. Null otherwise. */
+export function versionInstead(image: string): string | null {
+  const [, name = '', tagged] = /^registry\.k8s\.io\/([\w-]+):v?([\d.]+)/.exec(image) ?? []
+  const isKubernetes = CONTROL_PLANE.some((each) => each === name)
+  const own = isKubernetes ? VERSIONS.kubernetes : name === 'etcd' ? VERSIONS.etcd : null
+  return own === tagged ? null : own
 }
 
 /** Returns an image's repository: `host:5000/a/b` for `host:5000/a/b:tag@sha256:…`. */
