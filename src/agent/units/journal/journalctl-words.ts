@@ -49,7 +49,7 @@ export const JOURNALCTL_OPTIONS = {
   version: 'version',
   q: 'quiet',
   quiet: 'quiet',
-  // These options change nothing, because lines are always printed whole, in UTC and without a pager, from the node's
+  // These options change nothing, because lines are always printed whole and in UTC, from the node's
   // one journal.
   x: 'as-is',
   catalog: 'as-is',
@@ -59,6 +59,7 @@ export const JOURNALCTL_OPTIONS = {
   full: 'as-is',
   'no-full': 'as-is',
   'truncate-newline': 'as-is',
+  // The program on the node starts the pager, and reads this option itself.
   'no-pager': 'as-is',
   utc: 'as-is',
   m: 'as-is',
