@@ -18,6 +18,7 @@ import { exposeSsh } from '../ssh/listener.ts'
 import {
   createInit,
   createMachinePower,
+  ignoredSettings,
   kubeletMain,
   serveNodeTools,
   type Init,
@@ -73,6 +74,11 @@ export function createNodeServices(node: Node, options: ServiceOptions): NodeSer
 
   async function startOwnKubelet(): Promise<Kubelet> {
     if (!credentials || !runtime) throw new Error('this machine is not a node of the cluster')
+    const onLog = (line: string) =>
+      init.journal.say('kubelet', { identifier: 'kubelet', pid: 0 }, line)
+    const original = options.units.find(({ name }) => name === 'kubelet')?.file ?? ''
+    for (const line of ignoredSettings(node, init.find('kubelet')?.text ?? original, original))
+      onLog(line)
     kubelet = await startKubelet({
       node,
       runtime,
@@ -86,7 +92,7 @@ export function createNodeServices(node: Node, options: ServiceOptions): NodeSer
           ca: options.credentials.ca,
           ...options.credentials.recorder,
         }),
-      onLog: (line) => init.journal.say('kubelet', { identifier: 'kubelet', pid: 0 }, line),
+      onLog,
     })
     return kubelet
   }
