@@ -47,6 +47,9 @@ export interface ServiceOptions {
   readonly changePower: (change: PowerChange) => Promise<void>
 }
 
+/** The journal writes a boot's id without dashes, and the Node's status with them. */
+const asUuid = (id: string) => id.replace(/^(\w{8})(\w{4})(\w{4})(\w{4})/, '$1-$2-$3-$4-')
+
 const serverOf = (address: string) => `https://${address}:${PORTS.api}`
 
 /** Whether nodes have this program. Only the link is checked, because its target does not exist outside of nodes. */
@@ -83,6 +86,7 @@ export function createNodeServices(node: Node, options: ServiceOptions): NodeSer
       node,
       runtime,
       serverUp: options.serverUp,
+      facts: { bootId: asUuid(init.journal.boots.at(-1)?.id ?? runtime.bootId) },
       addons: withNeeded(options.addons),
       serving: { ...credentials.kubeletServing, ca: options.credentials.ca },
       socketDir: options.socketDir,

@@ -23,6 +23,8 @@ test.each([
   ['cp-1 -J lb-1', 'directly'],
   ['-f cp-1 sleep 9', '&'],
   ['-p x cp-1', "Bad port 'x'"],
+  ['ubuntu@cp-1 id', 'one account, root: ssh cp-1'],
+  ['cp-1 -l ubuntu', 'Permission denied'],
   ['-n', 'usage: ssh'],
   ['-? cp-1', 'usage: ssh'],
 ])('ssh %s is refused with a hint', (line, why) => {

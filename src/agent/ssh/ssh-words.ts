@@ -45,7 +45,7 @@ export function readSsh(argv: readonly string[]): SshCall | Refusal {
   const words = [...argv]
   const letters = new Map<string, string>()
   takeOptions(words, letters)
-  const host = words.shift()?.replace(/^(ssh:\/\/)?([^@]*@)?/, '')
+  const [, named, host] = /^(?:ssh:\/\/)?(?:([^@]*)@)?(.*)$/s.exec(words.shift() ?? '') ?? []
   if (letters.has('V')) return { refused: 'OpenSSH_9.2, with the features that a lab needs' }
   // Options may also follow the host: `ssh cp-1 -n uptime`.
   takeOptions(words, letters)
@@ -53,6 +53,11 @@ export function readSsh(argv: readonly string[]): SshCall | Refusal {
   if (refused !== undefined) return { refused: `ssh: ${REFUSED[refused]}` }
   const port = Number(letters.get('p') ?? SSH_PORT)
   if (!host || host.startsWith('-') || letters.has('?')) return { refused: SSH_USAGE }
+  const user = named ?? letters.get('l') ?? 'root'
+  if (user !== 'root')
+    return {
+      refused: `${user}@${host}: Permission denied. A node has one account, root: ssh ${host}`,
+    }
   if (!Number.isInteger(port) || port < 1 || port > 65_535)
     return { refused: `Bad port '${letters.get('p')}'` }
   return {
