@@ -169,7 +169,13 @@ test('killing the acting scheduler records its exit, and another identity takes 
 })
 
 test('a node without power stops answering, and still has its files when it comes back', async () => {
-  await halab.on(LAB, 'cp-3', 'sh', '-c', 'echo kept >/root/kept; echo gone >/run/gone')
+  await halab.on(
+    LAB,
+    'cp-3',
+    'sh',
+    '-c',
+    'echo kept | tee /root/kept /opt/kept /backup/kept && echo gone >/run/gone',
+  )
   expect((await halab.run(['fault', LAB, 'power-off', 'cp-3'])).code).toBe(0)
   const off = await halab.run(['exec', LAB, 'cp-3', '--', 'true'])
   expect(off.stderr).toContain('node-off')
@@ -182,6 +188,7 @@ test('a node without power stops answering, and still has its files when it come
   })
   expect((await halab.run(['fault', LAB, 'power-on', 'cp-3'])).code).toBe(0)
   expect(await halab.on(LAB, 'cp-3', 'sh', '-c', 'cat /root/kept; ls /run')).not.toContain('gone')
+  expect(await halab.on(LAB, 'cp-3', 'cat', '/opt/kept', '/backup/kept')).toBe('kept\nkept\n')
   await eventually('its member back', async () => {
     const { code } = await halab.run(['exec', LAB, 'cp-3', '--', 'etcdctl', 'endpoint', 'health'])
     return code === 0 || undefined
