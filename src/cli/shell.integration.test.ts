@@ -92,6 +92,7 @@ test('a node that loses power leaves the terminal neither in raw mode nor on the
     session.close(4503, 'cp-1 is off')
     await vi.waitFor(() => expect(modes(shown())).toHaveLength(2), { timeout: 5000 })
     expect(shown()).toContain('halab: terminal-closed')
+    expect(shown()).toContain('halab shell bar cp-1')
     expect(shown()).toContain('status 3')
     const afterwards = shown().slice(shown().indexOf('full screen'))
     for (const sequence of ['\x1b[?1049l', '\x1b[?1000l', '\x1b[?25h']) {

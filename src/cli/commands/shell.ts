@@ -25,7 +25,8 @@ export async function shell(agent: AgentClient, node: string, io: Io): Promise<n
       },
     )
   }
-  await wake(agent, io)
+  const run = await agent.get<RunSummary>('/v1/run')
+  await wake(agent, run, io)
   const { id } = await agent.post<TerminalSummary>('/v1/terminals', { node })
   const socket = new WebSocket(
     agentSocketUrl(agent.socketPath, `/v1/terminals/${encodeURIComponent(id)}`),
@@ -54,6 +55,10 @@ export async function shell(agent: AgentClient, node: string, io: Io): Promise<n
   try {
     const { code, signal } = await connection.exited
     return signal === null ? (code ?? EXIT.done) : EXIT.failed
+  } catch (cause) {
+    if (!isHalabError(cause) || cause.code !== 'terminal-closed') throw cause
+    const hint = `When the lab and ${node} are running again, open a new terminal: halab shell ${run.name} ${node}`
+    throw new HalabError(cause.code, cause.message, { hint, cause })
   } finally {
     stdin.off('data', onInput)
     stdin.pause()
@@ -63,8 +68,7 @@ export async function shell(agent: AgentClient, node: string, io: Io): Promise<n
 }
 
 /** Resumes a lab that was paused automatically, as opening its lesson does. A lab that a user paused stays paused. */
-async function wake(agent: AgentClient, io: Io): Promise<void> {
-  const { name, paused } = await agent.get<RunSummary>('/v1/run')
+async function wake(agent: AgentClient, { name, paused }: RunSummary, io: Io): Promise<void> {
   if (paused?.by !== 'idle') return
   note(io, `${name} was paused because it was not in use. It continues now.`)
   await agent.post('/v1/resume').catch((error: unknown) => {
