@@ -1,8 +1,8 @@
-import { spawnSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, expect, test } from 'vitest'
+import { spawn } from 'node-pty'
+import { afterAll, expect, test, vi } from 'vitest'
 
 // In this folder, the init's client and less only say that they have run.
 const folder = mkdtempSync(join(tmpdir(), 'halab-journalctl-'))
@@ -22,9 +22,19 @@ test.each([
   ['journalctl -fu kubelet', 'entries'],
   ['SYSTEMD_PAGER= journalctl', 'entries'],
   ['lines=$(journalctl); status=$?; echo $lines; exit $status', 'entries'],
-])('on a terminal, %s prints "%s" and keeps its exit status', (line, printed) => {
-  const env = { PATH: `${folder}:${process.env['PATH']}`, TERM: 'xterm', SHELL: '/bin/sh' }
-  const { stdout, status } = spawnSync('script', ['-qec', line, '/dev/null'], { env })
-  expect(stdout.toString().trim().replace(/\s+/g, ' ')).toBe(printed)
-  expect(status).toBe(3)
+])('on a terminal, %s prints "%s" and keeps its exit status', async (line, printed) => {
+  const env = { PATH: `${folder}:${process.env['PATH']}` }
+  // The shell stays until the test has read everything, because a terminal drops unread output when it closes.
+  const terminal = spawn('/bin/sh', ['-c', `(${line}); echo "status $?"; read -r _`], {
+    name: 'xterm',
+    env,
+  })
+  let shown = ''
+  terminal.onData((text) => (shown += text))
+  try {
+    await vi.waitFor(() => expect(shown).toMatch(/status \d+\s/), 10_000)
+    expect(shown.trim().replace(/\s+/g, ' ')).toBe(`${printed} status 3`)
+  } finally {
+    terminal.kill()
+  }
 })
