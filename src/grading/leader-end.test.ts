@@ -65,6 +65,14 @@ describe('the end of an acting leader', () => {
     expect(lab.says('kill')).toMatchObject({ code: 'ended-by-term' })
   })
 
+  it('asks for SIGTERM again if the leader ended cleanly but did not release its lease', () => {
+    const lab = runningLab()
+    lab.exit(10_000, 'cp-1/kube-scheduler', 10, { code: 0, by: 'kubelet' })
+    lab.takeOver(60_000, 'cp-2_b')
+    expect(lab.says('release').message).toMatch(/no release.*Stop the next leader with SIGTERM/)
+    expect(lab.says('kill').message).toContain('Kill the next leader with SIGKILL')
+  })
+
   it('is not a release by SIGTERM when the holder could not renew the lease', () => {
     const lab = runningLab()
     lab.lease(20_000, SCHEDULER, '')

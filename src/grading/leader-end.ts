@@ -38,7 +38,7 @@ export function leaderEnded(context: GraderContext, component: string, wanted: L
   if (waiting && waiting.before.holding.endedBy !== 'deleted') {
     return noTakeoverYet(component, waiting, context.now())
   }
-  const newest = lookAlikes(history, component, ended).sort((a, b) => b.ms - a.ms)[0]
+  const newest = lookAlikes(history, component, ended, wanted).sort((a, b) => b.ms - a.ms)[0]
   return newest?.verdict ?? notEnded(history, component)
 }
 
@@ -82,13 +82,17 @@ function lookAlikes(
   history: History,
   component: string,
   ended: readonly EndedLeader[],
+  wanted: LeaderEnd,
 ): LookAlike[] {
   const from = history.readyMs ?? Infinity
   const isLeader = (run: Run): boolean =>
     leaderships(history, component).some((each) => each.run === run)
   const found: LookAlike[] = ended.map(({ how, ms, before }) => ({
     ms,
-    verdict: otherWay(component, how, before),
+    verdict:
+      how === 'term' && wanted === 'release'
+        ? notReleased(component, before)
+        : otherWay(component, how, before),
   }))
 
   const runs = history.processes({ component })
@@ -131,6 +135,14 @@ function otherWay(component: string, how: EndedLeader['how'], before: Leadership
         `The leading ${component} on ${node} ${howItEnded(before.run)}. Kill the next leader with SIGKILL.`,
         before.evidence,
       )
+}
+
+function notReleased(component: string, { holding, run, evidence }: Leadership): Verdict {
+  return fail(
+    'ended-by-term',
+    `The leading ${component} on ${holding.node} ${howItEnded(run)}, but no release of its lease was seen. To release the lease, it needs a working API server. Stop the next leader with SIGTERM while its API server is running.`,
+    evidence,
+  )
 }
 
 function machineLost(component: string, run: Run): Verdict {
