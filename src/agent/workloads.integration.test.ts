@@ -123,7 +123,7 @@ test('a kubelet returns metrics only to authorized clients', async () => {
   expect(await status(reader)).toBe('200')
   // Permission to read metrics does not include the kubelet's other endpoints.
   expect(await status(reader, 'stats/summary')).toBe('403')
-  expect(await status(reader, 'pods')).toBe('401')
+  expect(await status(reader, 'pods')).toBe('403')
   expect(await status(node)).toBe('403')
   const summary = await kubectl('get', '--raw', '/api/v1/nodes/w-1/proxy/stats/summary')
   expect(JSON.parse(summary)).toMatchObject({ node: { nodeName: 'w-1' } })
