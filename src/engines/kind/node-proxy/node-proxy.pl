@@ -257,6 +257,7 @@ sub look {
     frame('P', 0, "exit $pid $before") if $before;
     frame('P', 0, "start $pid $told") if $told;
   }
+  my $is_shutdown;
   for my $pid (keys %known) {
     next if $here{$pid};
     my $gone = $known{$pid};
@@ -265,8 +266,14 @@ sub look {
     my $how = delete $status{$pid};
     next if !$how && $events && $now - $gone->{gone} < STATUS_S;
     delete $known{$pid};
-    frame('P', 0, "exit $pid $gone->{told}" . ($how ? " $how->{code}" : ''));
+    my $event = ($is_shutdown //= shuts_down()) ? 'shutdown' : 'exit';
+    frame('P', 0, "$event $pid $gone->{told}" . ($how ? " $how->{code}" : ''));
   }
+}
+# Whether the machine is shutting down. systemd then stops the containers, and may do that before it ends this process.
+sub shuts_down {
+  return 1 if init_is('systemd-shutdow');
+  return init_is('systemd') && `timeout 1 systemctl is-system-running </dev/null 2>/dev/null` eq "stopping\n" ? 1 : 0;
 }
 
 sub init_is {

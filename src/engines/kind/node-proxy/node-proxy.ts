@@ -17,7 +17,8 @@ import { createRequests } from './requests.ts'
 
 const PROGRAM = readFileSync(new URL('node-proxy.pl', import.meta.url), 'utf8')
 
-const EVENTS = ['start', 'stop', 'continue', 'exit'] as const
+/** `shutdown`: the process has exited while its machine is shutting down. */
+const EVENTS = ['start', 'stop', 'continue', 'exit', 'shutdown'] as const
 
 export interface SeenProcess {
   readonly event: (typeof EVENTS)[number]

@@ -1,4 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
+import type { ProcessEvent } from '../../types.ts'
 import { processTable } from './processes.ts'
 
 test('after the connection to a node is restored, only processes that ended meanwhile are reported', async () => {
@@ -53,4 +54,19 @@ test('processes stopped by hand are reported, and those stopped by the engine ar
   table.see({ event: 'continue', ...etcd })
   vi.advanceTimersByTime(60_000)
   expect(told.slice(2), 'continued by hand right after the signal').toEqual(['etcd continued'])
+})
+
+test('a process that systemd stops during a reboot has lost its power', () => {
+  const told: ProcessEvent[] = []
+  const io = { process: (event: ProcessEvent) => void told.push(event), stopped: () => undefined }
+  const table = processTable('cp-1', { kill: async () => true }, io)
+  for (const [pid, event] of [
+    [11, 'exit'],
+    [12, 'shutdown'],
+  ] as const) {
+    table.see({ event: 'start', pid, name: 'kube-scheduler' })
+    table.see({ event, pid, name: 'kube-scheduler', status: 0 })
+  }
+  const causes = told.filter(({ event }) => event === 'exit').map(({ by }) => by)
+  expect(causes).toEqual([undefined, 'power'])
 })

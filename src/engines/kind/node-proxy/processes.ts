@@ -74,7 +74,8 @@ export function processTable(
   }
   return {
     see({ event, pid, name: component, status }) {
-      if (event === 'exit') return exit(pid, status)
+      if (event === 'shutdown') power = 'lost'
+      if (event === 'exit' || event === 'shutdown') return exit(pid, status)
       const known = running.get(pid)
       if (event === 'stop' || event === 'continue') {
         if (known) known.isSeenStopped = event === 'stop'
