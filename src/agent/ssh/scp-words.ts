@@ -4,6 +4,8 @@ import { quoted } from '../../kubelet/common/quoted.ts'
 /** A file or folder on this machine, or on `host`. */
 export interface Place {
   readonly host?: string
+  /** The account on `host`, if the command line names one. */
+  readonly user?: string
   readonly path: string
 }
 
@@ -65,8 +67,8 @@ export function readScp(argv: readonly string[]): ScpCall | null {
  * `./a:b` is a file on this machine.
  */
 function placeOf(word: string): Place {
-  const [, host, path = ''] = /^(?:[^/:@]*@)?([^/:@]+):(.*)$/s.exec(word) ?? []
-  return host === undefined ? { path: word } : { host, path: path || '.' }
+  const [, user, host, path = ''] = /^(?:([^/:@]*)@)?([^/:@]+):(.*)$/s.exec(word) ?? []
+  return host === undefined ? { path: word } : { host, ...(user && { user }), path: path || '.' }
 }
 
 /** Quotes a path for the shell of another machine: patterns and `~` are expanded there, everything else is literal. */

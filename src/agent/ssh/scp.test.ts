@@ -12,8 +12,9 @@ import {
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import fc from 'fast-check'
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { frame } from './protocol.ts'
+import { scp } from './scp.ts'
 import { fileReceiver, sendFiles } from './scp-stream.ts'
 import { readScp, remoteWord } from './scp-words.ts'
 
@@ -139,5 +140,14 @@ test('no stream can write outside its target', () => {
       expect(readdirSync(folder).sort()).toEqual(before)
     }),
     { seed: 1 },
+  )
+})
+
+test('another account than root is refused before anything is copied', async () => {
+  const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
+  onTestFinished(() => write.mockRestore())
+  expect(await scp(['/etc/hosts', 'ubuntu@cp-1:/tmp'])).toBe(1)
+  expect(write).toHaveBeenCalledExactlyOnceWith(
+    'ubuntu@cp-1: Permission denied. A node has one account, root: leave out ubuntu@\n',
   )
 })

@@ -9,6 +9,7 @@ import { pipeline } from 'node:stream/promises'
 import { quoted } from '../../kubelet/common/quoted.ts'
 import { fileReceiver, sendFiles, type Complain, type Done } from './scp-stream.ts'
 import { readScp, remoteWord, SCP_USAGE, type Place, type ScpFlags } from './scp-words.ts'
+import { loginDenied } from './ssh-words.ts'
 
 interface How extends ScpFlags {
   /** True if more than one file or folder is copied. Then the target must be a folder. */
@@ -48,6 +49,12 @@ export async function scp(argv: readonly string[]): Promise<number> {
       return 1
     }
     const { sources, target, flags } = call
+    for (const { host, user } of [...sources, target]) {
+      const denied = host !== undefined && loginDenied(host, user)
+      if (!denied) continue
+      process.stderr.write(`${denied}: leave out ${user}@\n`)
+      return 1
+    }
     const done = flags.isQuiet || !process.stdout.isTTY ? () => undefined : report
     const how = { ...flags, isMany: sources.length > 1, complain, done }
     for (const { host, path } of sources) {

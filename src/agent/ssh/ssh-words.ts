@@ -53,11 +53,8 @@ export function readSsh(argv: readonly string[]): SshCall | Refusal {
   if (refused !== undefined) return { refused: `ssh: ${REFUSED[refused]}` }
   const port = Number(letters.get('p') ?? SSH_PORT)
   if (!host || host.startsWith('-') || letters.has('?')) return { refused: SSH_USAGE }
-  const user = named ?? letters.get('l') ?? 'root'
-  if (user !== 'root')
-    return {
-      refused: `${user}@${host}: Permission denied. A node has one account, root: ssh ${host}`,
-    }
+  const denied = loginDenied(host, named ?? letters.get('l'))
+  if (denied) return { refused: `${denied}: ssh ${host}` }
   if (!Number.isInteger(port) || port < 1 || port > 65_535)
     return { refused: `Bad port '${letters.get('p')}'` }
   return {
@@ -86,4 +83,9 @@ function takeOptions(words: string[], letters: Map<string, string>): void {
       break
     }
   }
+}
+
+/** Returns the reason why this user cannot log in, or null for root. */
+export function loginDenied(host: string, user = 'root'): string | null {
+  return user === 'root' ? null : `${user}@${host}: Permission denied. A node has one account, root`
 }
