@@ -24,7 +24,9 @@ export function askInit(program: string, argv: readonly string[]): Promise<numbe
     socket.once('close', () => resolve(code ?? 1))
     // Exit when the reader of the output has ended, as with `| head`.
     process.stdout.on('error', () => process.exit(0))
-    const hello: ToolHello = { program, argv, terminal: process.stdout.isTTY }
+    // A pager shows colours, too. pager.sh says so with systemd's own variable.
+    const terminal = process.stdout.isTTY || process.env['SYSTEMD_COLORS'] === '1'
+    const hello: ToolHello = { program, argv, terminal }
     socket.write(frame(FRAME.hello, JSON.stringify(hello)))
   })
 }

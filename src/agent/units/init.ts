@@ -34,6 +34,8 @@ export interface LoadedUnit {
   readonly name: string
   /** The unit file's text when it was loaded. */
   readonly text: string
+  /** Paths of the drop-ins that `text` includes. */
+  readonly dropIns: readonly string[]
   /** Null if the unit file has an invalid setting. */
   readonly settings: UnitSettings | null
   readonly service: Service
@@ -83,15 +85,21 @@ export function createInit({ node, topology, units, mains = {} }: InitOptions): 
   async function textOf(name: string): Promise<string | undefined> {
     const text = await read(unitPath(name)).catch(() => undefined)
     if (text === undefined) return undefined
+    const parts = (await dropInsOf(name)).map(
+      async (path) => `\n# ${path}\n${await read(path).catch(() => '')}`,
+    )
+    return [text, ...(await Promise.all(parts))].join('')
+  }
+
+  async function dropInsOf(name: string): Promise<string[]> {
     const folder = `${unitPath(name)}.d`
     const names = await folderOnNode(node, folder)
       .then((outside) => readdir(outside))
       .catch((): string[] => [])
-    const paths = names.filter((each) => each.endsWith('.conf')).map((each) => `${folder}/${each}`)
-    const parts = paths
+    return names
+      .filter((each) => each.endsWith('.conf'))
+      .map((each) => `${folder}/${each}`)
       .sort()
-      .map(async (path) => `\n# ${path}\n${await read(path).catch(() => '')}`)
-    return [text, ...(await Promise.all(parts))].join('')
   }
 
   async function load(): Promise<void> {
@@ -113,7 +121,9 @@ export function createInit({ node, topology, units, mains = {} }: InitOptions): 
     const text = await textOf(name).catch(() => undefined)
     if (text === undefined) return undefined
     const isMasked = (await linksIn(MASK_FOLDER)).includes(`${name}.service`)
-    return { name, text, settings: parseUnit(name, text), service: serviceOf(name), isMasked }
+    const dropIns = await dropInsOf(name)
+    const settings = parseUnit(name, text)
+    return { name, text, dropIns, settings, service: serviceOf(name), isMasked }
   }
 
   async function look(named: string): Promise<LoadedUnit | undefined> {

@@ -1,4 +1,5 @@
 /** The text that `systemctl status` prints for a unit. */
+import { basename, dirname } from 'node:path/posix'
 import type { LoadedUnit } from './init.ts'
 import { exitWords, type Ended, type ServiceStatus } from './service-state.ts'
 
@@ -18,6 +19,7 @@ export function statusText(unit: LoadedUnit, { state, colours, now }: StatusView
     state === 'masked'
       ? `     Loaded: masked (Reason: Unit ${name}.service is masked.)`
       : `     Loaded: loaded (/etc/systemd/system/${name}.service; ${state}; preset: enabled)`,
+    ...dropInLines(unit),
     `     Active: ${activeWords(status, colours)}${sinceWords(status, now)}`,
     ...(status.ranMs === null ? [] : [`   Duration: ${(status.ranMs / 1000).toFixed(3)}s`]),
     ...(settings?.documentation ?? []).map((text) => `       Docs: ${text}`),
@@ -27,6 +29,13 @@ export function statusText(unit: LoadedUnit, { state, colours, now }: StatusView
     ...(status.mainPid ? [`   Main PID: ${status.mainPid} (${programOf(unit)})`] : []),
   ]
   return lines.map((line) => `${line}\n`).join('')
+}
+
+function dropInLines({ dropIns }: LoadedUnit): string[] {
+  const [first] = dropIns
+  if (first === undefined) return []
+  const names = dropIns.map((path) => basename(path))
+  return [`    Drop-In: ${dirname(first)}`, `             └─${names.join(', ')}`]
 }
 
 function dot({ active }: ServiceStatus, colours: boolean): string {

@@ -213,6 +213,7 @@ test('units can be written, enabled and disabled, and only enabled ones start af
   await ctl('daemon-reload')
   expect((await ctl('restart', 'own')).err).toBe('')
   expect((await ctl('cat', 'own')).out).toContain('own.service.d/override.conf\n[Service]')
+  expect((await ctl('status', 'own')).out).toMatch(/Drop-In: \S+own.service.d\n +└─override.conf\n/)
   expect(node.started.at(-1)?.argv).toEqual(['sleep', '604'])
 })
 

@@ -5,10 +5,16 @@ import { spawn } from 'node-pty'
 import { afterAll, expect, test, vi } from 'vitest'
 
 // In this folder, the init's client and less only say that they have run.
-const folder = mkdtempSync(join(tmpdir(), 'halab-journalctl-'))
-const script = readFileSync(new URL('journalctl', import.meta.url), 'utf8')
+const folder = mkdtempSync(join(tmpdir(), 'halab-pager-'))
+const script = (name: string) =>
+  readFileSync(new URL(name, import.meta.url), 'utf8').replaceAll(
+    /\/opt\/halab\/(bin|src\/agent\/programs)/g,
+    folder,
+  )
 for (const [name, text] of Object.entries({
-  journalctl: script.replace('/opt/halab/bin', folder),
+  journalctl: script('journalctl'),
+  systemctl: script('systemctl'),
+  'pager.sh': script('pager.sh'),
   'halab-node': '#!/bin/sh\necho entries; exit 3',
   less: '#!/bin/sh\necho "less $2"; cat',
 }))
@@ -21,6 +27,9 @@ test.each([
   ['journalctl -u kubelet --no-pager', 'entries'],
   ['journalctl -fu kubelet', 'entries'],
   ['SYSTEMD_PAGER= journalctl', 'entries'],
+  ['systemctl status kubelet', 'less entries'],
+  ['systemctl status kubelet --no-pager', 'entries'],
+  ['systemctl restart kubelet', 'entries'],
   ['lines=$(journalctl); status=$?; echo $lines; exit $status', 'entries'],
 ])('on a terminal, %s prints "%s" and keeps its exit status', async (line, printed) => {
   const env = { PATH: `${folder}:${process.env['PATH']}` }
