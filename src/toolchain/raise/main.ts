@@ -1,0 +1,76 @@
+/**
+ * `npm run raise -- kubernetes=1.37.3 etcd=3.7.4`: the mechanical part of raising versions. It changes versions.json and
+ * the project's Go module, and lists the lines that still name the old version.
+ */
+import { execFileSync, spawnSync } from 'node:child_process'
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { errorBody } from '../../errors.ts'
+import { checkoutDir } from '../../paths.ts'
+import { programSets, upstreams, type Upstream } from '../versions.ts'
+import { startAgain, toolsOf } from './go-mod.ts'
+
+const PROJECTS = [...upstreams, ...Object.values(programSets)]
+const USAGE = `usage: npm run raise -- PROJECT=VERSION…
+Projects: ${PROJECTS.map(({ name, version }) => `${name}=${version}`).join(' ')}`
+
+function raiseModule({ name }: Upstream, version: string): void {
+  const cwd = join(checkoutDir, 'toolchain', name)
+  const go = (...argv: string[]): string =>
+    execFileSync('go', argv, { cwd, encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] }).trim()
+  const [modFile, sumFile] = [join(cwd, 'go.mod'), join(cwd, 'go.sum')]
+  const [ours, sums] = [readFileSync(modFile, 'utf8'), readFileSync(sumFile)]
+  const tools = toolsOf(ours)
+  const module = go('list', '-find', '-f', '{{.Module.Path}}', ...tools.slice(0, 1))
+  const theirs = readFileSync(go('list', '-m', '-f', '{{.GoMod}}', `${module}@v${version}`), 'utf8')
+  try {
+    writeFileSync(modFile, startAgain(ours, theirs, version))
+    go('get', ...tools.map((tool) => `${tool}@v${version}`))
+    go('mod', 'tidy')
+  } catch (error) {
+    writeFileSync(modFile, ours)
+    writeFileSync(sumFile, sums)
+    throw error
+  }
+}
+
+/** Changes only the version's text, so that the file keeps its layout. */
+function raiseTable({ name }: Upstream, version: string): void {
+  const file = join(checkoutDir, 'toolchain/versions.json')
+  const entry = new RegExp(`(?<=^  "${name}": \\{\\s+"version": ")[^"]+`, 'm')
+  writeFileSync(file, readFileSync(file, 'utf8').replace(entry, version))
+}
+
+function showMentions({ name, version }: Upstream): void {
+  const minor = version.split('.').slice(0, 2).join('\\.')
+  console.log(`\nLines that may still mean ${name} ${version}:`)
+  const files = [':!*go.mod', ':!*go.sum', ':!*.json', ':!*/fixtures/*']
+  const argv = ['--no-pager', 'grep', '-InE', `(^|[^0-9.])${minor}([^0-9]|$)`, '--', ...files]
+  spawnSync('git', argv, { cwd: checkoutDir, stdio: 'inherit' })
+}
+
+function main(words: readonly string[]): number {
+  const wanted = words.flatMap((word) => {
+    const [, name, version] = /^(.+)=v?(\d+\.\d+\.\d+)$/.exec(word) ?? []
+    const project = PROJECTS.find((each) => each.name === name)
+    return project && version ? [{ project, version }] : []
+  })
+  if (words.length === 0 || wanted.length < words.length) {
+    console.error(USAGE)
+    return 2
+  }
+  let status = 0
+  for (const { project, version } of wanted) {
+    try {
+      raiseModule(project, version)
+      raiseTable(project, version)
+      showMentions(project)
+    } catch (error) {
+      console.error(`${project.name} stays at ${project.version}: ${errorBody(error).message}`)
+      status = 1
+    }
+  }
+  return status
+}
+
+process.exitCode = main(process.argv.slice(2))
