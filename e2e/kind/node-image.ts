@@ -12,6 +12,7 @@ import { fileURLToPath } from 'node:url'
 import { execa } from 'execa'
 import versions from '../../toolchain/versions.json' with { type: 'json' }
 import { cacheDir, checkoutDir } from '../../src/paths.ts'
+import { BUILD_FLAGS } from '../../src/toolchain/go-build.ts'
 import {
   binDir,
   ensureSystemPackages,
@@ -26,7 +27,7 @@ const REPOSITORY = 'halab/kind-node'
 const HERE = fileURLToPath(new URL('.', import.meta.url))
 
 /** Tags of the images that kubeadm of this version expects. The etcd image contains the course's own etcd. */
-const TAGS = { etcd: '3.6.6-0', pause: ['3.10', '3.10.1'], coredns: 'v1.13.1' } as const
+const TAGS = { etcd: '3.7.0-0', pause: ['3.10', '3.10.2'], coredns: 'v1.14.6' } as const
 const BALANCER = versions.kind.balancerImage
 /** Label of our own balancer image, which replaces the Envoy image. */
 const STAND_IN = 'dev.halab.stand-in'
@@ -153,7 +154,7 @@ async function nodePrograms(work: Work): Promise<Record<string, string>> {
   const kubernetes = {
     module: 'kubernetes',
     folder: `kubernetes-${KUBERNETES}`,
-    flags: ['-tags', 'selinux,notest,grpcnotrace', '-ldflags', ldflags()],
+    flags: ['-ldflags', ldflags()],
   }
   const criTools = {
     module: 'cri-tools',
@@ -183,7 +184,7 @@ async function built(recipe: Recipe, { say, signal }: Work): Promise<string> {
   if (existsSync(to)) return to
   say(`${basename(program)}, which takes minutes`)
   await mkdir(dirname(to), { recursive: true })
-  const how = ['-mod=readonly', '-trimpath', ...flags, '-o', `${to}.part`]
+  const how = [...BUILD_FLAGS, ...flags, '-o', `${to}.part`]
   await execa('go', ['build', ...how, program], {
     cwd: join(checkoutDir, 'toolchain', module),
     env: { CGO_ENABLED: '0' },

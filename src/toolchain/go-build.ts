@@ -46,6 +46,12 @@ export interface BuildOptions {
 /** The folders in which Go's own instructions install Go, in case the PATH does not include them. */
 const USUAL_PLACES = ['/usr/local/go/bin', '/usr/lib/go/bin', '/snap/bin']
 const ERROR_LINES = 15
+/** Go reuses a compiled package only for a build with the same flags. */
+export const BUILD_FLAGS = [
+  ...['-trimpath', '-buildvcs=false', '-mod=readonly', '-tags=selinux,notest,grpcnotrace'],
+  // The linker drops the information for debuggers (`-w`), so the compiler need not write it.
+  '-gcflags=all=-dwarf=false',
+]
 
 const run = promisify(execFile)
 
@@ -81,8 +87,7 @@ export async function goBuild(go: Go, options: BuildOptions): Promise<void> {
   const { upstream, binary, arch, output, temporary, signal } = options
   await mkdir(temporary, { recursive: true })
   await demandSpace(go, upstream, [go.buildCache, go.moduleCache, temporary])
-  const argv = ['build', '-v', '-trimpath', '-buildvcs=false', '-mod=readonly']
-  argv.push('-tags=selinux,notest,grpcnotrace', `-ldflags=${ldflags(upstream, arch)}`)
+  const argv = ['build', '-v', ...BUILD_FLAGS, `-ldflags=${ldflags(upstream, arch)}`]
   argv.push('-o', output, upstream.binaries[binary] ?? binary)
   const child = spawn(go.path, argv, {
     cwd: moduleFolder(upstream, options.modules),
