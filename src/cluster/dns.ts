@@ -1,6 +1,6 @@
 /**
- * Cluster DNS as kubeadm 1.35 installs it:
- * https://github.com/kubernetes/kubernetes/blob/v1.35.4/cmd/kubeadm/app/phases/addons/dns/manifests.go
+ * Cluster DNS as kubeadm 1.37 installs it:
+ * https://github.com/kubernetes/kubernetes/blob/v1.37.3/cmd/kubeadm/app/phases/addons/dns/manifests.go
  */
 import { ADDON_VERSIONS, CLUSTER_DNS_ADDRESS, CLUSTER_DOMAIN } from './facts.ts'
 

@@ -1,6 +1,6 @@
 /**
- * Command lines of the control plane, with the flags that kubeadm 1.35 sets:
- * https://github.com/kubernetes/kubernetes/blob/v1.35.4/cmd/kubeadm/app/phases/controlplane/manifests.go
+ * Command lines of the control plane, with the flags that kubeadm 1.37 sets:
+ * https://github.com/kubernetes/kubernetes/blob/v1.37.3/cmd/kubeadm/app/phases/controlplane/manifests.go
  */
 import type { LabTimers, NodeSummary, Topology } from '../wire/lab.ts'
 import { command, type Flags } from './command-line.ts'

@@ -1,6 +1,6 @@
 /**
- * kube-proxy as kubeadm 1.35 installs it, in nftables mode:
- * https://github.com/kubernetes/kubernetes/blob/v1.35.4/cmd/kubeadm/app/phases/addons/proxy/manifests.go
+ * kube-proxy as kubeadm 1.37 installs it, in nftables mode:
+ * https://github.com/kubernetes/kubernetes/blob/v1.37.3/cmd/kubeadm/app/phases/addons/proxy/manifests.go
  */
 import { ENDPOINT, POD_CIDR, PORTS, VERSIONS } from './facts.ts'
 import { yamlOf } from './yaml.ts'

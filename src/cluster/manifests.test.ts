@@ -43,7 +43,7 @@ test('every manifest of every topology parses to a Pod with the expected command
   )
 })
 
-test('the scheduler manifest is the same as that of kubeadm 1.35', () => {
+test('the scheduler manifest is the same as that of kubeadm 1.37', () => {
   expect(manifest('kube-scheduler')).toBe(`apiVersion: v1
 kind: Pod
 metadata:
@@ -61,7 +61,7 @@ spec:
     - --bind-address=127.0.0.1
     - --kubeconfig=/etc/kubernetes/scheduler.conf
     - --leader-elect=true
-    image: registry.k8s.io/kube-scheduler:v1.35.4
+    image: registry.k8s.io/kube-scheduler:v1.37.3
     imagePullPolicy: IfNotPresent
     livenessProbe:
       failureThreshold: 8

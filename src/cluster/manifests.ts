@@ -1,6 +1,6 @@
 /**
- * Static Pods as kubeadm 1.35 writes them:
- * https://github.com/kubernetes/kubernetes/blob/v1.35.4/cmd/kubeadm/app/util/staticpod/utils.go
+ * Static Pods as kubeadm 1.37 writes them:
+ * https://github.com/kubernetes/kubernetes/blob/v1.37.3/cmd/kubeadm/app/util/staticpod/utils.go
  */
 import type { LabTimers, NodeSummary, Topology } from '../wire/lab.ts'
 import { etcdCommand } from './etcd.ts'

@@ -41,9 +41,9 @@ export function baseImage(env: NodeJS.ProcessEnv = process.env): string {
 
 /**
  * Minor versions of Kubernetes whose nodes accept our configuration for kind. The etcd of older versions does not know
- * the configured feature gates, and from 1.36 on kubeadm's arguments are a list.
+ * the configured feature gates.
  */
-const MINORS = [34, 35]
+const MINORS = [34, 35, 36, 37]
 
 /** Checks that the image has a supported version of Kubernetes. Throws `bad-node-image` and the errors of `docker`. */
 async function requireVersion(image: string, signal: AbortSignal): Promise<void> {
@@ -53,7 +53,7 @@ async function requireVersion(image: string, signal: AbortSignal): Promise<void>
   if (MINORS.includes(Number(minor))) return
   const found = minor === undefined ? 'is not a kind node image' : `has Kubernetes ${said}`
   throw new HalabError('bad-node-image', `${image} ${found}`, {
-    hint: `set HALAB_KIND_IMAGE to a kind node image with Kubernetes ${MINORS.map((each) => `1.${each}`).join(' or ')}; without it, halab uses ${KIND_NODE_IMAGE}`,
+    hint: `set HALAB_KIND_IMAGE to a kind node image with Kubernetes 1.${MINORS[0]} to 1.${MINORS.at(-1)}; without it, halab uses ${KIND_NODE_IMAGE}`,
   })
 }
 

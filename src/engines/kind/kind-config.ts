@@ -15,8 +15,7 @@ export interface KindConfigOptions {
 }
 
 /**
- * Returns the configuration file for kind. kind merges the patches in it into its own configuration for kubeadm. If a
- * patch contains a list, the list replaces kind's whole list.
+ * Returns the configuration file for kind. kind merges the patches in it into its own configuration for kubeadm.
  */
 export function kindConfig({ cluster, spec, cgroups }: KindConfigOptions): string {
   const nodes = layout(spec.topology)
@@ -40,9 +39,8 @@ function clusterPatch(cluster: string, { topology, timers = {} }: ClusterSpec) {
   const names = balancers.flatMap(({ name, address }) => [name, address])
   return {
     kind: 'ClusterConfiguration',
-    // kind uses this version of kubeadm's API for Kubernetes before 1.36. In this version, arguments are a map, which
-    // is merged with kind's own map.
-    apiVersion: 'kubeadm.k8s.io/v1beta3',
+    // Name no `apiVersion`, so that the patch fits every node image. From 1.36 on, kubeadm's arguments are a list, and
+    // kind converts the maps of such a patch.
     // Use the endpoint's name, as the engine `namespaces` does, so that kubeconfigs and join commands contain it.
     controlPlaneEndpoint: `${ENDPOINT.name}:${PORTS.api}`,
     apiServer: {

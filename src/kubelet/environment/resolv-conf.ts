@@ -1,6 +1,6 @@
 /**
  * A Pod's /etc/resolv.conf, built as the kubelet does:
- * https://github.com/kubernetes/kubernetes/blob/v1.35.4/pkg/kubelet/network/dns/dns.go
+ * https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/network/dns/dns.go
  */
 import { CLUSTER_DNS_ADDRESS, CLUSTER_DOMAIN } from '../../cluster/facts.ts'
 import type { KubePod } from '../../kube/index.ts'

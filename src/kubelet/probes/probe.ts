@@ -1,9 +1,12 @@
 import { Pool } from 'undici'
+import { VERSIONS } from '../../cluster/facts.ts'
 import type { ExecOptions, Node } from '../../engines/types.ts'
 import { type KubeContainer, type KubeProbe, startDeadline } from '../../kube/index.ts'
 import { type Container, inContainer } from '../runtime/container.ts'
 import { askHealth } from './grpc-health.ts'
 import type { ProbeOutcome } from './probe-state.ts'
+
+const USER_AGENT = `kube-probe/${VERSIONS.kubernetes.split('.').slice(0, 2).join('.')}`
 
 export interface ProbeResult {
   readonly outcome: ProbeOutcome
@@ -83,7 +86,7 @@ export function createProber(node: Node, { spec, process, address }: Probed): Pr
       const { statusCode, body } = await pool.request({
         method: 'GET',
         path,
-        headers: ['user-agent', 'kube-probe/1.35', 'accept', '*/*', ...headers],
+        headers: ['user-agent', USER_AGENT, 'accept', '*/*', ...headers],
         signal,
       })
       await body.dump({ limit: 65_536, signal })

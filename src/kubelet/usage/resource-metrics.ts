@@ -1,6 +1,6 @@
 /**
  * A kubelet's /metrics/resource, which metrics-server reads:
- * https://github.com/kubernetes/kubernetes/blob/v1.35.4/pkg/kubelet/metrics/collectors/resource_metrics.go
+ * https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/metrics/collectors/resource_metrics.go
  */
 import type { Usage } from '../../engines/types.ts'
 import type { Metering, MeteredPod } from './meter.ts'

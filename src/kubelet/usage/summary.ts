@@ -1,6 +1,6 @@
 /**
  * A kubelet's /stats/summary, limited to the values that exist for processes:
- * https://github.com/kubernetes/kubernetes/blob/v1.35.4/staging/src/k8s.io/kubelet/pkg/apis/stats/v1alpha1/types.go
+ * https://github.com/kubernetes/kubernetes/blob/v1.37.3/staging/src/k8s.io/kubelet/pkg/apis/stats/v1alpha1/types.go
  */
 import type { Metered, Metering } from './meter.ts'
 import { podUsage } from './resource-metrics.ts'
