@@ -2,6 +2,7 @@
 import type { IncomingMessage } from 'node:http'
 import type { Address } from './guard.ts'
 import type { Metrics } from './metrics.ts'
+import type { Outbox } from './outbox/index.ts'
 import type { OwnSeat } from './own-seat.ts'
 import type { LoginToken, SessionCookie, Sessions } from './sessions.ts'
 import type { Sockets } from './sockets.ts'
@@ -25,6 +26,7 @@ export interface ServerContext extends ClassParts {
   readonly tickets: Tickets
   /** The progress of a person. */
   progressOf(person: string): ProgressBook
+  readonly outbox: Outbox
   readonly labOwners: LabOwners
   /** Set on a learner's own machine that has joined a class (`halab join`). */
   readonly ownSeat: OwnSeat | undefined

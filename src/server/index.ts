@@ -15,6 +15,7 @@ import { pagesOf } from './lessons.ts'
 import { SERVER_LIMITS } from './limits.ts'
 import { listen } from './listen.ts'
 import { createMetrics } from './metrics.ts'
+import { createOutbox } from './outbox/index.ts'
 import { ownCourse } from './own-course.ts'
 import type { OwnSeat } from './own-seat.ts'
 import { readCourse } from './pool/course.ts'
@@ -63,6 +64,8 @@ export interface ServerOptions {
   readonly pool?: number
   /** The learner's seat in a class on another server. The course is reported to that class. */
   readonly ownSeat?: OwnSeat
+  /** The clock of results and of their delivery, in milliseconds since 1970. Default: `Date.now`. */
+  readonly now?: () => number
   /** Receives the progress of installations. */
   readonly onProgress?: OnProgress
   /** Called with the next login link when a link has been used, because each link works only once. */
@@ -149,7 +152,10 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
     }
   }
   const sockets = createSockets((kind, change) => metrics.sockets.inc({ kind }, change))
-  const progressOf = (person: string): ProgressBook => createProgressBook(store, person)
+  const now = options.now ?? Date.now
+  const outbox = createOutbox({ store, now, warn })
+  const progressOf = (person: string): ProgressBook =>
+    createProgressBook(store, person, () => new Date(now()), outbox.record)
   const known = reader(progressOf(OWNER.id), warn)
   const sessions = createSessions(store, cookie.name, (error) => warn(error, 'session not kept'))
   const labOwners = createLabOwners(store, runs, (error) => warn(error, 'owners of labs not read'))
@@ -193,6 +199,7 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
     token,
     tickets: createTickets(),
     progressOf,
+    outbox,
     pool,
     sockets,
     metrics,
@@ -240,6 +247,7 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
         await gone
         await Promise.all([
           installed,
+          outbox[Symbol.asyncDispose](),
           pool[Symbol.asyncDispose](),
           classParts.classLabs[Symbol.asyncDispose](),
         ])
@@ -248,6 +256,7 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
       },
     }
   } catch (error) {
+    await outbox[Symbol.asyncDispose]()
     await closeServers()
     throw error
   }

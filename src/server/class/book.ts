@@ -160,7 +160,7 @@ export function createClassBook(store: Store, warn: (error: unknown) => void): C
       store.change((database) =>
         inTransaction(database, () => {
           deletePeople(database, ids)
-          for (const table of ['roster', 'class_log', 'lab_orders'])
+          for (const table of ['roster', 'class_log', 'lab_orders', 'outbox', 'destinations'])
             database.prepare(`DELETE FROM ${table} WHERE class = ?`).run(classId)
           database.prepare('DELETE FROM classes WHERE id = ?').run(classId)
         }),
@@ -209,7 +209,7 @@ function replace(database: DatabaseSync, table: string, row: ReturnType<typeof c
 }
 
 function deletePeople(database: DatabaseSync, ids: readonly string[]): void {
-  for (const table of [...PROGRESS_TABLES, 'sessions', 'lab_owners']) {
+  for (const table of [...PROGRESS_TABLES, 'sessions', 'lab_owners', 'outbox']) {
     const remove = database.prepare(`DELETE FROM ${table} WHERE person = ?`)
     for (const id of ids) remove.run(id)
   }

@@ -79,7 +79,10 @@ export function runRoutes(app: FastifyInstance, context: ServerContext): void {
   app.post('/api/runs/:name/check', ALLOW['lab-owner'], async (request) => {
     const body = check(CHECK, request.body ?? {})
     const results = await (await agentOf(request)).post<Results>('/v1/check', body)
-    keep(() => progressOf(visitorOf(request).person.id).results(results))
+    const failed = results.tasks
+      .filter(({ id, status }) => status === 'fail' && (body.tasks?.includes(id) ?? true))
+      .map(({ id }) => id)
+    keep(() => progressOf(visitorOf(request).person.id).check(results, failed))
     return results
   })
 

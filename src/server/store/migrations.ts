@@ -164,4 +164,40 @@ export const MIGRATIONS: readonly string[] = [
   INSERT INTO solutions SELECT 'owner', lab, at FROM solutions_4;
   DROP TABLE solutions_4;
   `,
+  `
+  CREATE TABLE outbox (
+    kind TEXT NOT NULL,
+    destination TEXT NOT NULL,
+    key TEXT NOT NULL,
+    id TEXT NOT NULL UNIQUE,
+    class TEXT,
+    person TEXT NOT NULL,
+    label TEXT NOT NULL,
+    payload TEXT NOT NULL,
+    state TEXT NOT NULL,
+    queued_at TEXT NOT NULL,
+    due_at TEXT NOT NULL,
+    held_until TEXT NOT NULL,
+    tries INTEGER NOT NULL,
+    reason TEXT,
+    delivered TEXT,
+    PRIMARY KEY (kind, destination, key)
+  ) STRICT;
+  CREATE INDEX outbox_by_state ON outbox (state, kind, destination, queued_at);
+  CREATE INDEX outbox_by_person ON outbox (person, kind, destination);
+  CREATE TABLE destinations (
+    id TEXT PRIMARY KEY,
+    kind TEXT NOT NULL,
+    class TEXT,
+    name TEXT NOT NULL,
+    url TEXT NOT NULL,
+    secret TEXT NOT NULL,
+    settings TEXT NOT NULL,
+    added_at TEXT NOT NULL
+  ) STRICT;
+
+  ALTER TABLE lab_results ADD COLUMN checked_score REAL NOT NULL DEFAULT 0;
+  UPDATE lab_results SET checked_score = score
+  WHERE person NOT IN (SELECT id FROM people WHERE report IS NOT NULL);
+  `,
 ]

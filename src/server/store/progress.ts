@@ -1,4 +1,5 @@
 /** The progress of each person: lessons read, labs solved and questions answered. */
+import type { DatabaseSync } from 'node:sqlite'
 import { HalabError } from '../../errors.ts'
 import type { Results, TaskResult } from '../../wire/results.ts'
 import type {
@@ -15,6 +16,7 @@ import type {
 import { SERVER_LIMITS } from '../limits.ts'
 import { type Store, inTransaction } from './database.ts'
 import { mergeFile } from './merge.ts'
+import { type Achievement, type OnRecorded, recorded, withNewAchievements } from './recorded.ts'
 
 export interface ProgressBook {
   read(): Progress
@@ -25,6 +27,8 @@ export interface ProgressBook {
   lesson(id: string, state: 'seen' | 'done'): void
   /** Saves the result of a lab. An earlier result is replaced only by a better one. A score of 0 is not saved. */
   results(results: Pick<Results, 'lab' | 'score' | 'max'>): void
+  /** Like `results`, after a check that the person has asked for. `failed` has the ids of the tasks that failed it. */
+  check(results: Pick<Results, 'lab' | 'score' | 'max'>, failed: readonly string[]): void
   answer(lab: string, value: string, result: Pick<TaskResult, 'id' | 'status'>): void
   question(lesson: string, id: string, answer: QuestionAnswer): void
   /** Records when a lab's solution was first requested, unless the lab had been passed before. */
@@ -47,6 +51,19 @@ export interface ProgressBook {
 
 const PASSED = `SELECT 1 FROM lab_results
   WHERE person = :person AND lab = :lab AND max > 0 AND score >= max`
+const DONE = 'SELECT 1 FROM lessons WHERE person = ? AND id = ? AND done_at IS NOT NULL'
+/**
+ * `checked_score` is the best score that this server has graded. It can rise while `score` does not, if a better result
+ * was imported.
+ */
+const SCORE = `INSERT INTO lab_results (person, lab, score, checked_score, max, at)
+  VALUES (?, ?, ?, ?, ?, ?)
+  ON CONFLICT (person, lab) DO UPDATE SET
+    checked_score = excluded.score,
+    score = MAX(score, excluded.score),
+    max = IIF(excluded.score > score, excluded.max, max),
+    at = IIF(excluded.score > score, excluded.at, at)
+  WHERE excluded.score > checked_score`
 /** How many bytes a row needs in an exported file, besides the texts that have no fixed length. */
 const ROW_BYTES = 150
 const SIZE = `SELECT SUM(bytes) AS bytes FROM (
@@ -65,18 +82,38 @@ export const PROGRESS_TABLES = [
   'solutions',
 ] as const
 
-/** Opens the progress of one person. */
+/** Opens the progress of one person. `onRecorded` is called for each new result, in the transaction that saves it. */
 export function createProgressBook(
   store: Store,
   person: string,
   now = () => new Date(),
+  onRecorded: OnRecorded = () => undefined,
 ): ProgressBook {
   const at = () => now().toISOString()
   const all = <Row>(query: string): Row[] =>
     // Columns are named like the fields of the row type, and STRICT tables guarantee their types.
     store.with((database) => database.prepare(query).all(person)) as Row[]
-  const run = (statement: string, ...values: readonly (string | number | null)[]) =>
-    store.change((database) => database.prepare(statement).run(person, ...values))
+  const record = (
+    origin: 'here' | 'elsewhere',
+    work: (database: DatabaseSync, time: string) => readonly Achievement[],
+  ) => {
+    const time = at()
+    store.change((database) =>
+      inTransaction(database, () => {
+        for (const achievement of work(database, time))
+          onRecorded(recorded(database, { person, origin }, achievement), database)
+      }),
+    )
+  }
+  const saveScore = (
+    database: DatabaseSync,
+    { lab, score, max }: Pick<Results, 'lab' | 'score' | 'max'>,
+    time: string,
+  ): readonly Achievement[] => {
+    if (score <= 0) return []
+    const { changes } = database.prepare(SCORE).run(person, lab, score, score, max, time)
+    return changes > 0 ? [{ type: 'score', lab, score, max, at: time }] : []
+  }
 
   return {
     read() {
@@ -106,41 +143,54 @@ export function createProgressBook(
     lesson(id, state) {
       // A learner who finishes a lesson is already on the next one, so only `seen` changes the time at which the lesson
       // was last opened.
-      const time = at()
-      run(
-        `INSERT INTO lessons (person, id, seen_at, last_seen_at, done_at) VALUES (?, ?, ?, ?, ?)
-         ON CONFLICT (person, id) DO UPDATE SET
-           done_at = COALESCE(done_at, excluded.done_at),
-           last_seen_at = IIF(excluded.done_at IS NULL, excluded.last_seen_at, last_seen_at)`,
-        ...[id, time, time, state === 'done' ? time : null],
-      )
+      record('here', (database, time) => {
+        const doneAt = state === 'done' ? time : null
+        const wasDone = database.prepare(DONE).get(person, id) !== undefined
+        database
+          .prepare(
+            `INSERT INTO lessons (person, id, seen_at, last_seen_at, done_at) VALUES (?, ?, ?, ?, ?)
+             ON CONFLICT (person, id) DO UPDATE SET
+               done_at = COALESCE(done_at, excluded.done_at),
+               last_seen_at = IIF(excluded.done_at IS NULL, excluded.last_seen_at, last_seen_at)`,
+          )
+          .run(person, id, time, time, doneAt)
+        return doneAt === null || wasDone ? [] : [{ type: 'lesson', lesson: id, at: time }]
+      })
     },
-    results({ lab, score, max }) {
-      if (score <= 0) return
-      run(
-        `INSERT INTO lab_results (person, lab, score, max, at) VALUES (?, ?, ?, ?, ?)
-         ON CONFLICT (person, lab) DO UPDATE
-         SET score = excluded.score, max = excluded.max, at = excluded.at
-         WHERE excluded.score > score`,
-        ...[lab, score, max, at()],
-      )
+    results(results) {
+      if (results.score > 0) record('here', (database, time) => saveScore(database, results, time))
+    },
+    check({ lab, score, max }, failed) {
+      record('here', (database, time) => {
+        const risen = saveScore(database, { lab, score, max }, time)
+        if (failed.length === 0 || database.prepare(PASSED).get({ person, lab })) return risen
+        return [...risen, { type: 'failed-check', lab, score, max, tasks: failed, at: time }]
+      })
     },
     answer(lab, value, { id, status }) {
-      run(
-        `INSERT INTO answers (person, lab, task, value, status, at) VALUES (?, ?, ?, ?, ?, ?)
-         ON CONFLICT (person, lab, task) DO UPDATE
-         SET value = excluded.value, status = excluded.status, at = excluded.at`,
-        ...[lab, id, value, status, at()],
-      )
+      record('here', (database, time) => {
+        database
+          .prepare(
+            `INSERT INTO answers (person, lab, task, value, status, at) VALUES (?, ?, ?, ?, ?, ?)
+             ON CONFLICT (person, lab, task) DO UPDATE
+             SET value = excluded.value, status = excluded.status, at = excluded.at`,
+          )
+          .run(person, lab, id, value, status, time)
+        return [{ type: 'answer', lab, task: id, value, status, at: time }]
+      })
     },
     question(lesson, id, { given, right }) {
-      run(
-        `INSERT INTO questions (person, lesson, question, given, correct, at)
-         VALUES (?, ?, ?, ?, ?, ?)
-         ON CONFLICT (person, lesson, question) DO UPDATE
-         SET given = excluded.given, correct = excluded.correct, at = excluded.at`,
-        ...[lesson, id, JSON.stringify(given), right ? 1 : 0, at()],
-      )
+      record('here', (database, time) => {
+        database
+          .prepare(
+            `INSERT INTO questions (person, lesson, question, given, correct, at)
+             VALUES (?, ?, ?, ?, ?, ?)
+             ON CONFLICT (person, lesson, question) DO UPDATE
+             SET given = excluded.given, correct = excluded.correct, at = excluded.at`,
+          )
+          .run(person, lesson, id, JSON.stringify(given), right ? 1 : 0, time)
+        return [{ type: 'question', lesson, question: id, given, right, at: time }]
+      })
     },
     solution(lab) {
       const time = at()
@@ -163,9 +213,13 @@ export function createProgressBook(
       return rows.length > 0
     },
     merge(file) {
-      return store.change((database) =>
-        inTransaction(database, () => mergeFile(database, person, file)),
+      let summary: ImportSummary = { lessons: 0, labs: 0, answers: 0, questions: 0, solutions: 0 }
+      record('elsewhere', (database, time) =>
+        withNewAchievements(database, person, time, () => {
+          summary = mergeFile(database, person, file)
+        }),
       )
+      return summary
     },
     reset() {
       store.change((database) =>
