@@ -33,6 +33,8 @@ export default defineConfig({
           hookTimeout: 120_000,
         },
       },
+      // These tests install a learning record store with pip, and are started by `npm run test:xapi`.
+      installing('xapi', 'e2e/xapi/*.test.ts'),
       // These tests install halab with npm. Those that have to build the site again take longer, and are started by
       // `npm run test:install`.
       installing('package', 'e2e/package/tarball.test.ts'),

@@ -34,6 +34,7 @@ import {
 } from './help.ts'
 import type { Io } from './io.ts'
 import { addNewCommands } from './new-program.ts'
+import { addSendCommands } from './send/program.ts'
 import { stopSignals } from './stop-signals.ts'
 
 /** Runs one command line; resolves with its exit status. Throws HalabError. */
@@ -95,6 +96,7 @@ function createProgram(argv: readonly string[], io: Io, end: End): Command {
   addTaskCommands(command, io, withRun)
   addClassCommands(command, io, end)
   addNewCommands(command, io, end)
+  addSendCommands(command, io, end)
   addMachineCommands(command, io, end)
   return program
 }

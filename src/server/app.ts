@@ -24,6 +24,7 @@ import { programRoutes } from './routes/programs.ts'
 import { progressRoutes } from './routes/progress.ts'
 import { param, runRoutes } from './routes/runs.ts'
 import { seatRoutes } from './routes/seat.ts'
+import { sendingRoutes } from './routes/sending.ts'
 import { sessionRoutes } from './routes/session.ts'
 import { solutionRoutes } from './routes/solution.ts'
 import { ticketRoutes } from './routes/tickets.ts'
@@ -114,6 +115,7 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
   archiveRoutes(app, context)
   ticketRoutes(app, context)
   progressRoutes(app, context)
+  sendingRoutes(app, context)
   if (context.ownSeat) ownSeatRoutes(app, context, context.ownSeat)
   else {
     joinRoutes(app, context)

@@ -1,5 +1,6 @@
 /** Everything that the routes share. */
 import type { IncomingMessage } from 'node:http'
+import type { Destinations } from './destinations/index.ts'
 import type { Address } from './guard.ts'
 import type { Metrics } from './metrics.ts'
 import type { Outbox } from './outbox/index.ts'
@@ -24,6 +25,7 @@ export interface ServerContext extends ClassParts {
   readonly cookie: SessionCookie
   readonly token: LoginToken
   readonly tickets: Tickets
+  readonly destinations: Destinations
   /** The progress of a person. */
   progressOf(person: string): ProgressBook
   readonly outbox: Outbox

@@ -11,6 +11,7 @@ import { exposure } from './addresses.ts'
 import { createApp } from './app.ts'
 import { responseHeaders } from './content-policy.ts'
 import type { ServerContext } from './context.ts'
+import { createDestinations } from './destinations/index.ts'
 import { pagesOf } from './lessons.ts'
 import { SERVER_LIMITS } from './limits.ts'
 import { listen } from './listen.ts'
@@ -156,6 +157,7 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
   const outbox = createOutbox({ store, now, warn })
   const progressOf = (person: string): ProgressBook =>
     createProgressBook(store, person, () => new Date(now()), outbox.record)
+  const destinations = createDestinations({ store, outbox, origin, now, closing: closing.signal })
   const known = reader(progressOf(OWNER.id), warn)
   const sessions = createSessions(store, cookie.name, (error) => warn(error, 'session not kept'))
   const labOwners = createLabOwners(store, runs, (error) => warn(error, 'owners of labs not read'))
@@ -169,6 +171,7 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
     freeBytes: freeMemoryBytes,
     labOwners,
     progressOf,
+    sendingOf: destinations.summary,
     root,
     ownSeat: options.ownSeat,
     warn,
@@ -198,6 +201,7 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
     cookie,
     token,
     tickets: createTickets(),
+    destinations,
     progressOf,
     outbox,
     pool,

@@ -49,6 +49,7 @@
  */
 import type { ErrorBody } from '../errors.ts'
 import type { FaultName } from './evidence.ts'
+import type { SendingSummary } from './outbox-api.ts'
 import type { PersonSummary, Role } from './person.ts'
 import type { ProgressFile } from './server-api.ts'
 
@@ -194,6 +195,8 @@ export interface ClassState extends ClassTime {
   /** Sorted by who needs attention. */
   readonly seats: readonly SeatTile[]
   readonly reasons: readonly CommonReason[]
+  /** Absent if the class has no record store or webhook, and no result has failed to arrive. */
+  readonly sending?: SendingSummary
   readonly staff: readonly PersonSummary[]
   readonly labs: ClassLabs
   /** How many people the roster lists; null without a roster. */

@@ -1,4 +1,15 @@
-/** Results on their way to other systems, as the class page and the commands see them. */
+/**
+ * Results on their way to other systems. Below `/api/class`, the routes concern a class and are for its instructors.
+ * Below `/api/own`, they concern the owner's own results, and are for the owner.
+ *
+ *   GET    …/outbox                                        OutboxState
+ *   POST   …/outbox/retry              {id?}               {retried}: how many items are now due
+ *   GET    …/destinations                                  DestinationListing[]
+ *   POST   …/destinations              DestinationRequest  201 DestinationListing (owner only)
+ *   POST   …/destinations/NAME/change  DestinationChange   DestinationListing
+ *   POST   …/destinations/NAME/test    {}                  DestinationTest (owner only)
+ *   POST   …/destinations/NAME/remove  {}                  DestinationListing (owner only)
+ */
 
 export interface OutboxState {
   readonly waiting: number
@@ -29,4 +40,57 @@ export interface OutboxItem {
   readonly nextTryAt: string | null
   /** True if it has waited for days. */
   readonly overdue: boolean
+}
+
+/** Says on the class page whether results arrive. */
+export interface SendingSummary extends Omit<OutboxState, 'items'> {
+  /** Number of the class's record stores and webhooks. */
+  readonly destinations: number
+}
+
+export const DESTINATION_KINDS = ['xapi', 'webhook'] as const
+export type DestinationKind = (typeof DESTINATION_KINDS)[number]
+
+/** How a record store knows a learner: by halab's own id, or by a column of the roster. */
+export const IDENTIFIERS = ['id', 'email', 'number', 'login'] as const
+export type Identifier = (typeof IDENTIFIERS)[number]
+
+/** Longest secret. Those of record stores and webhooks have less than 200 characters. */
+export const SECRET_CHARS = 1_000
+
+export interface DestinationRequest {
+  readonly kind: DestinationKind
+  readonly name: string
+  readonly url: string
+  /** `USER:PASSWORD` for a record store, `whsec_…` for a webhook. */
+  readonly secret: string
+  /** Whether self-reported results are sent. Default for a class: no. The owner's results are always self-reported. */
+  readonly selfReported?: boolean
+  /** Only for the record store of a class. Default: `id`. */
+  readonly identify?: Identifier
+  /** Only for a record store: how the ids of accounts and activities begin. Default: the server's address. */
+  readonly homePage?: string
+  /** The owner's e-mail address. It is needed for the owner's results, and not allowed for a class. */
+  readonly email?: string
+}
+
+/** Only the owner may change `url` and `secret`. */
+export type DestinationChange = Partial<Pick<DestinationRequest, 'url' | 'secret' | 'selfReported'>>
+
+export interface DestinationListing {
+  readonly kind: DestinationKind
+  readonly name: string
+  /** The address without its path and query, which may contain a secret. */
+  readonly origin: string
+  readonly selfReported: boolean
+  readonly identify: Identifier
+  readonly homePage: string
+  readonly email: string | null
+  readonly addedAt: string
+}
+
+export interface DestinationTest {
+  readonly delivered: boolean
+  /** Null if the test was delivered. */
+  readonly reason: string | null
 }

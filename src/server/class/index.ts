@@ -36,6 +36,7 @@ interface ClassOptions {
   readonly freeBytes: () => Promise<number>
   readonly labOwners: LabOwners
   readonly progressOf: (person: string) => ProgressBook
+  readonly sendingOf: ClassSources['sendingOf']
   readonly ownSeat: OwnSeat | undefined
   readonly warn: (error: unknown, what: string) => void
 }
@@ -69,6 +70,7 @@ export function createClassParts(options: ClassOptions): ClassParts {
     ),
     socketsOf: (person) => sockets.openOf(person),
     labsOf: classLabs.stateOf,
+    sendingOf: options.sendingOf,
     hintFor: createHints(() => loadLabs(root)),
     now: Date.now,
   }

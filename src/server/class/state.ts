@@ -10,6 +10,7 @@ import {
   type SeatTask,
   type SeatTile,
 } from '../../wire/class-api.ts'
+import type { SendingSummary } from '../../wire/outbox-api.ts'
 import type { Results } from '../../wire/results.ts'
 import type { Progress } from '../../wire/server-api.ts'
 import type { Person } from '../people/person.ts'
@@ -37,6 +38,7 @@ export interface ClassSources {
   /** How many sockets the person's pages have open. */
   readonly socketsOf: (person: string) => number
   readonly labsOf: (classId: string) => ClassLabs
+  readonly sendingOf: (classId: string) => SendingSummary | undefined
   /** The lab's first hint for a reason code; null if there is none. */
   readonly hintFor: (lab: string, task: string, code: string) => string | null
   readonly now: () => number
@@ -57,6 +59,7 @@ export function classState(sources: ClassSources, record: ClassRecord, viewer: P
     message: isOver(message?.until ?? null, sources.now()) ? null : message,
     seats,
     reasons: reasonsOf(sources, seats),
+    sending: sources.sendingOf(record.id),
     staff: members
       .filter(({ role }) => role !== 'learner')
       .map(({ role, name, seat }) => ({ role, name, seat })),

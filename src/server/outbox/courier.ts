@@ -1,6 +1,7 @@
 /** Sends the items that are due: one at a time for each destination, and all destinations at the same time. */
 import { isHalabError } from '../../errors.ts'
 import { inTransaction, type Store } from '../store/database.ts'
+import { reasonOf } from './delivery.ts'
 import { type Destination, dueItem, settleItem, waitingDestinations } from './items.ts'
 import { OUTBOX_LIMITS } from './limits.ts'
 import type { Delivery, Item, Sender } from './types.ts'
@@ -38,8 +39,7 @@ export function createCourier(
     try {
       return await sender.send(item, closing.signal)
     } catch (error) {
-      if (isHalabError(error))
-        return { outcome: 'later', reason: `${error.message}. ${error.hint ?? ''}`.trim() }
+      if (isHalabError(error)) return { outcome: 'later', reason: reasonOf(error) }
       if (!closing.signal.aborted) warn(error, 'item not sent')
       return {
         outcome: 'later',

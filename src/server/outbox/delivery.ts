@@ -1,4 +1,5 @@
 /** What an HTTP status means for an item. A sender handles the statuses that are special for its kind before this. */
+import type { HalabError } from '../../errors.ts'
 import type { Answer } from './request.ts'
 import type { Delivery } from './types.ts'
 
@@ -35,6 +36,10 @@ export function deliveryOf(
       : (REFUSALS[status] ?? ['did not accept the result', 'Look for the cause in its log'])
   return { outcome: 'refused', reason: `${who} ${what} (HTTP ${status}). ${todo}, then try again.` }
 }
+
+/** An error of a try, such as `destination-unreachable`, as a reason. */
+export const reasonOf = ({ message, hint }: HalabError): string =>
+  `${message}. ${hint ?? ''}`.trim()
 
 /** Reads `Retry-After`, which has seconds or a date (RFC 9110, section 10.2.3). */
 export function retryAfterMs(header: string | null, nowMs: number): number | undefined {

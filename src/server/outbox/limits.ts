@@ -20,6 +20,9 @@ export const OUTBOX_LIMITS = {
    * results in a loop must not fill the disk.
    */
   itemsPerPerson: 5_000,
+  /** How many record stores and webhooks a class may have. Each result is saved once for each of them. */
+  destinationsPerClass: 10,
+  urlChars: 2_000,
   /** How many items are listed. The others are only counted. */
   listedItems: 200,
 } as const

@@ -17,17 +17,30 @@ const OPEN_ITEMS = `
   ORDER BY state, queued_at, outbox.rowid LIMIT ${OUTBOX_LIMITS.listedItems}`
 const COUNTS = `
   SELECT TOTAL(state = 'waiting') AS waiting, TOTAL(state = 'refused') AS refused,
-    TOTAL(state = 'waiting' AND queued_at <= ?) AS overdue
+    TOTAL(state = 'waiting' AND queued_at <= ?) AS overdue, TOTAL(tries > 0) AS failed
   FROM outbox WHERE class IS ? AND state IN ('refused', 'waiting')`
+
+const overdueFromOf = (nowMs: number) => new Date(nowMs - OUTBOX_LIMITS.overdueMs).toISOString()
+
+/** `failed` is the number of undelivered items that have been tried. */
+type Counts = Omit<OutboxState, 'items'> & { readonly failed: number }
+
+export function outboxCounts(
+  database: DatabaseSync,
+  classId: string | null,
+  nowMs: number,
+): Counts {
+  // Columns are named like the fields of the type, here and below, and STRICT tables guarantee their types.
+  return database.prepare(COUNTS).get(overdueFromOf(nowMs), classId) as Counts
+}
 
 export function outboxState(
   database: DatabaseSync,
   classId: string | null,
   { senders, nowMs }: { readonly senders: ReadonlyMap<string, Sender>; readonly nowMs: number },
 ): OutboxState {
-  const overdueFrom = new Date(nowMs - OUTBOX_LIMITS.overdueMs).toISOString()
-  // Columns are named like the fields of these types, and STRICT tables guarantee their types.
-  const counts = database.prepare(COUNTS).get(overdueFrom, classId) as Omit<OutboxState, 'items'>
+  const overdueFrom = overdueFromOf(nowMs)
+  const { failed: _failed, ...counts } = outboxCounts(database, classId, nowMs)
   const rows = database.prepare(OPEN_ITEMS).all(classId) as Omit<OutboxItem, 'overdue'>[]
   const items = rows.map((row) => ({
     ...row,

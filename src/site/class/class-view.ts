@@ -6,6 +6,7 @@ import { classHead } from './class-head.ts'
 import { commonReasons } from './common-reasons.ts'
 import type { Desk } from './desk.ts'
 import { helpLine } from './help-line.ts'
+import { sendingLine } from './outbox/sending-line.ts'
 import { seatFilters } from './seat-filters.ts'
 import { seatGrid } from './seat-grid.ts'
 import { currentFilter, NO_FILTER, seatsShown, type SeatFilter } from './seats.ts'
@@ -25,6 +26,7 @@ export function classView(desk: Desk): ClassView {
   }
   const head = classHead(desk)
   const notice = el('p', { class: 'class-notice', role: 'status' })
+  const sending = sendingLine(desk)
   const help = helpLine(desk)
   const reasons = commonReasons(change)
   const filters = seatFilters(change)
@@ -35,6 +37,7 @@ export function classView(desk: Desk): ClassView {
     const shown = seatsShown(state, filter)
     head.show(state)
     setText(notice, noticeWords(state, desk.person).join(' '))
+    sending.show(state)
     help.show(state.seats)
     help.element.hidden = state.closedAt !== null
     reasons.show(state.reasons, filter)
@@ -49,6 +52,7 @@ export function classView(desk: Desk): ClassView {
       { class: 'class-view' },
       head.element,
       notice,
+      sending.element,
       el('div', { class: 'class-now' }, help.element, reasons.element),
       filters.element,
       grid.element,

@@ -32,7 +32,8 @@ export function openCloseDialog(desk: Desk) {
 }
 
 export function openForgetDialog(desk: Desk) {
-  const { title } = desk.state()
+  const { title, sending } = desk.state()
+  const hasUnsent = sending !== undefined && sending.waiting + sending.refused > 0
   openDialog({
     title: `Delete all data of “${title}”?`,
     content: [
@@ -41,6 +42,7 @@ export function openForgetDialog(desk: Desk) {
         {},
         el('li', {}, 'The labs of all learners end.'),
         el('li', {}, 'Names, results, answers, the roster and recorded labs are deleted.'),
+        hasUnsent && el('li', {}, 'The results that are still in the outbox will never be sent.'),
         el('li', {}, 'This cannot be undone. Export the class first if you need the results.'),
       ),
     ],
