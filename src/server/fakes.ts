@@ -8,7 +8,7 @@ import { WebSocket, WebSocketServer } from 'ws'
 import { HalabError } from '../errors.ts'
 import { agentClient } from '../wire/agent-client.ts'
 import type { RunSummary } from '../wire/lab.ts'
-import type { Results } from '../wire/results.ts'
+import type { Results, TaskResult } from '../wire/results.ts'
 import { startServer, type RunningServer, type ServerOptions } from './index.ts'
 import type { Runs } from './runs.ts'
 
@@ -45,6 +45,8 @@ interface FakeAgent extends AsyncDisposable {
   readonly sockets: { path: string; headers: IncomingHttpHeaders; socket: WebSocket }[]
   /** Score in the results that the agent returns. */
   score: number
+  /** Tasks in the results of a check. */
+  tasks: readonly Pick<TaskResult, 'id' | 'status'>[]
 }
 
 /** Answers with the wire types of a real agent. Its WebSockets echo what they receive. */
@@ -54,6 +56,7 @@ async function startFakeAgent(socketPath: string): Promise<FakeAgent> {
     asked: [],
     sockets: [],
     score: 1,
+    tasks: [],
     async [Symbol.asyncDispose]() {
       for (const { socket } of agent.sockets) socket.terminate()
       await closed(server)
@@ -66,7 +69,7 @@ async function startFakeAgent(socketPath: string): Promise<FakeAgent> {
       { id: 't1', node: 'cp-1', title: 'cp-1', exited: false },
       { id: 't2', node: 'cp-2', title: 'cp-2', exited: false },
     ],
-    'POST /v1/check': () => resultsOf(agent.score),
+    'POST /v1/check': () => ({ ...resultsOf(agent.score), tasks: agent.tasks }),
     'POST /v1/tasks/q1/answer': () => ({ id: 'q1', status: 'pass', code: 'ok' }),
     'POST /v1/tasks/q1/hint': () => ({ hint: 'look at the lease', n: 1, of: 2 }),
     'POST /v1/faults': () => ({ fault: 'kill', target: 'cp-1', at: RUN.startedAt, evidence: 3 }),

@@ -55,6 +55,30 @@ test('an instructor decides about self-reported results, and only the owner abou
   })
 })
 
+test('a check counts as failed only for tasks that it concerns and that could be graded', async () => {
+  const { url, received } = await startReceiver()
+  await using fixture = await startFixture()
+  const owner = await fixture.logIn()
+  await fixture.api(owner, 'POST', '/api/own/destinations', {
+    ...HOOK,
+    url,
+    email: 'me@example.org',
+  })
+  fixture.agent.score = 0
+  fixture.agent.tasks = [
+    { id: 'first', status: 'fail' },
+    { id: 'second', status: 'fail' },
+    { id: 'unseen', status: 'error' },
+  ]
+  for (const body of [{ tasks: ['unseen'] }, { tasks: ['second'] }, {}])
+    await fixture.api(owner, 'POST', '/api/runs/tour-abcd/check', body)
+  await vi.waitFor(() => expect(received).toHaveLength(2), PATIENT)
+  expect(received.map(({ body }): unknown => JSON.parse(body))).toMatchObject([
+    { type: 'check.failed', data: { tasks: ['second'] } },
+    { type: 'check.failed', data: { tasks: ['first', 'second'] } },
+  ])
+})
+
 test('what a killed server was sending, and had only recorded, is sent by the next one', async () => {
   let isHanging = true
   const { url, received } = await startReceiver((response) => isHanging || response.end())
