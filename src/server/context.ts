@@ -1,7 +1,9 @@
 /** Everything that the routes share. */
 import type { IncomingMessage } from 'node:http'
+import type { Destinations } from './destinations/index.ts'
 import type { Address } from './guard.ts'
 import type { Metrics } from './metrics.ts'
+import type { Outbox } from './outbox/index.ts'
 import type { OwnSeat } from './own-seat.ts'
 import type { LoginToken, SessionCookie, Sessions } from './sessions.ts'
 import type { Sockets } from './sockets.ts'
@@ -23,8 +25,10 @@ export interface ServerContext extends ClassParts {
   readonly cookie: SessionCookie
   readonly token: LoginToken
   readonly tickets: Tickets
+  readonly destinations: Destinations
   /** The progress of a person. */
   progressOf(person: string): ProgressBook
+  readonly outbox: Outbox
   readonly labOwners: LabOwners
   /** Set on a learner's own machine that has joined a class (`halab join`). */
   readonly ownSeat: OwnSeat | undefined
