@@ -43,6 +43,7 @@
  *                                                 person in the roster, or for each seat
  *   POST   /api/class/roster    RosterRequest     RosterPreview; saved only with `save`
  *   GET    /api/class/export                      ClassFile, as a download; with `format=csv` the results as a spreadsheet
+ *   POST   /api/class/gradebook                   see `gradebook.ts`
  *   POST   /api/class/import    ClassFile         201 ClassState (owner only)
  *   POST   /api/class/close     {}                ClassState; pauses the labs, deletes nothing
  *   POST   /api/class/forget    {}                204; deletes all data of the class. The owner has to name it: `?class=ID`

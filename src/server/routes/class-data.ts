@@ -2,6 +2,10 @@
 import type { FastifyInstance, FastifyReply } from 'fastify'
 import { z } from 'zod'
 import type { ClassState, RosterPreview } from '../../wire/class-api.ts'
+import type { Gradebook } from '../../wire/gradebook.ts'
+import { classSheet } from '../class/gradebook/class-sheet.ts'
+import { gradebookOf } from '../class/gradebook/index.ts'
+import { GRADEBOOK } from '../class/gradebook/request.ts'
 import { ROSTER } from '../class/input.ts'
 import { CLASS_LIMITS } from '../class/limits.ts'
 import { takeRoster } from '../class/roster/save.ts'
@@ -38,6 +42,11 @@ export function classDataRoutes(app: FastifyInstance, context: ServerContext): v
     return download(reply, 'class.json', 'application/json').send(
       `${JSON.stringify(file, null, 2)}\n`,
     )
+  })
+
+  app.post('/api/class/gradebook', ALLOW.instructor, (request): Gradebook => {
+    const sheet = classSheet(classSources, classOf(context, request))
+    return gradebookOf(sheet, check(GRADEBOOK, request.body))
   })
 
   const importOptions = { ...ALLOW.owner, bodyLimit: CLASS_LIMITS.classFileBytes }

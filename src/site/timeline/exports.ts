@@ -1,5 +1,6 @@
 /** Saves the timeline: as a picture, as a table, or as the lines of evidence. */
 import type { Evidence } from '../../wire/evidence.ts'
+import { download } from '../elements/download.ts'
 import type { Timeline } from './timeline.ts'
 
 interface Source {
@@ -49,12 +50,3 @@ function field(value: string | number): string {
 
 const jsonLines = (lines: readonly Evidence[]): string =>
   lines.map((line) => `${JSON.stringify(line)}\n`).join('')
-
-function download(name: string, type: string, content: BlobPart): void {
-  const url = URL.createObjectURL(new Blob([content], { type }))
-  const link = document.createElement('a')
-  link.href = url
-  link.download = name
-  link.click()
-  setTimeout(() => URL.revokeObjectURL(url), 10_000)
-}

@@ -2,7 +2,8 @@
 import type { RosterPerson } from '../../../wire/class-api.ts'
 
 /** Identifiers are compared without case and blanks. Leading zeros count. */
-const keyOf = (text: string): string => text.normalize('NFKC').toLowerCase().replace(/\s/gu, '')
+export const keyOf = (text: string): string =>
+  text.normalize('NFKC').toLowerCase().replace(/\s/gu, '')
 
 /** Names are compared without accents, and in any order: `Müller, Anna` is `anna muller`. */
 export const nameKey = (name: string): string =>

@@ -1,0 +1,35 @@
+/** Warnings that are the same for Moodle and Canvas. */
+import { GRADEBOOK_LIMITS } from './limits.ts'
+import type { Table } from './sheet.ts'
+
+/** `Ann, Ben, Zoë, Ivo, Kofi and 3 more` */
+export function someOf(names: readonly string[]): string {
+  const shown = names.slice(0, GRADEBOOK_LIMITS.namesInWarning).join(', ')
+  const more = names.length - GRADEBOOK_LIMITS.namesInWarning
+  return more > 0 ? `${shown} and ${more} more` : shown
+}
+
+/** Neither importer has a cell that means “leave this grade as it is”. */
+export function emptyCells({ columns, rows }: Table, platform: string): readonly string[] {
+  const names = rows.flatMap(({ person, results }) =>
+    results.length < columns.length ? person.name : [],
+  )
+  if (names.length === 0) return []
+  return [
+    `Some people have no result for one of the labs: ${someOf(names)}. If ${platform} has a grade there, the import removes it. To avoid this, export one lab at a time.`,
+  ]
+}
+
+/** A spreadsheet reads `00124` as a number, and saves `124`, which is another person or nobody. */
+export function fragileNumbers(identifiers: readonly (string | null)[]): readonly string[] {
+  const found = identifiers.find(
+    (each) =>
+      each !== null &&
+      /^\d+$/.test(each) &&
+      (/^0\d/.test(each) || each.length > GRADEBOOK_LIMITS.spreadsheetDigits),
+  )
+  if (!found) return []
+  return [
+    `A spreadsheet changes numbers such as ${found}. Import the file without saving it again.`,
+  ]
+}
