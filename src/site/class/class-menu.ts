@@ -4,6 +4,7 @@ import { openInviteDialog } from './code-dialogs.ts'
 import type { Desk } from './desk.ts'
 import { openCloseDialog, openForgetDialog } from './end-dialogs.ts'
 import { openFaultDialog } from './fault-dialog.ts'
+import { openGradebookDialog } from './gradebook/dialog.ts'
 import { openLabsDialog } from './labs-dialog.ts'
 import { classActions, type ClassAction } from './rights.ts'
 import { openRosterDialog } from './roster-dialog.ts'
@@ -18,6 +19,7 @@ export function openClassMenu(desk: Desk, anchor: HTMLElement) {
     fault: { label: 'Inject a fault into all labs', action: () => openFaultDialog(desk) },
     settings: { label: 'Class settings', action: () => openSettingsDialog(desk) },
     results: { label: 'Export the results (CSV)', action: () => exportClass(state.id, 'csv') },
+    gradebook: { label: 'Export to a gradebook', action: () => openGradebookDialog(desk) },
     export: { label: 'Export the whole class', action: () => exportClass(state.id, 'json') },
     close: { label: 'Close the class', action: () => openCloseDialog(desk) },
     forget: { label: 'Delete all data', action: () => openForgetDialog(desk) },

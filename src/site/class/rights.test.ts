@@ -31,5 +31,11 @@ test('instructors can also give time, a new code and a fault', () => {
   const busy = learner(1, { run: 'tour-1' })
   expect(seatActions(instructor, busy, open)).toEqual(['watch', 'extend', 'return', 'fault'])
   expect(seatActions(instructor, busy, closed)).toEqual(['extend', 'return'])
-  expect(classActions(instructor, closed)).toEqual(['settings', 'results', 'export', 'forget'])
+  expect(classActions(instructor, closed)).toEqual([
+    'settings',
+    'results',
+    'gradebook',
+    'export',
+    'forget',
+  ])
 })

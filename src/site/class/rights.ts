@@ -44,7 +44,16 @@ export function seatActions(
 }
 
 export type ClassAction =
-  'invite' | 'roster' | 'labs' | 'fault' | 'settings' | 'results' | 'export' | 'close' | 'forget'
+  | 'invite'
+  | 'roster'
+  | 'labs'
+  | 'fault'
+  | 'settings'
+  | 'results'
+  | 'gradebook'
+  | 'export'
+  | 'close'
+  | 'forget'
 
 /** The actions for the whole class that are in its menu. Helpers have none. */
 export function classActions(
@@ -52,6 +61,7 @@ export function classActions(
   { closedAt }: Pick<ClassState, 'closedAt'>,
 ): readonly ClassAction[] {
   if (role !== 'owner' && role !== 'instructor') return []
-  if (closedAt !== null) return ['settings', 'results', 'export', 'forget']
-  return ['invite', 'roster', 'labs', 'fault', 'settings', 'results', 'export', 'close', 'forget']
+  const exports = ['results', 'gradebook', 'export'] as const
+  if (closedAt !== null) return ['settings', ...exports, 'forget']
+  return ['invite', 'roster', 'labs', 'fault', 'settings', ...exports, 'close', 'forget']
 }
