@@ -50,6 +50,9 @@ export const MAY_IMPORT = {
     'src/wire',
     'src/join/index.ts',
     'src/server/index.ts',
+    // `halab results export --from` makes a gradebook without a server.
+    'src/server/class/gradebook/index.ts',
+    'src/server/class/roster/index.ts',
     'src/grading/labs/load.ts',
     'src/grading/labs/loaded-lab.ts',
     // `halab verify` runs the author gate, which uses labs through their API, as `halab` does.

@@ -33,6 +33,9 @@ export default defineConfig({
           hookTimeout: 120_000,
         },
       },
+      // `npm run test:gradebooks` installs LibreOffice, and `npm run test:ci` installs halab and starts labs.
+      installing('gradebooks', 'e2e/gradebooks/*.test.ts'),
+      installing('ci', 'e2e/ci/grading.test.ts'),
       // These tests install halab with npm. Those that have to build the site again take longer, and are started by
       // `npm run test:install`.
       installing('package', 'e2e/package/tarball.test.ts'),

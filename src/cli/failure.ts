@@ -24,6 +24,7 @@ const USAGE_CODES: ReadonlySet<string> = new Set([
   'insecure-host',
   'newer-class-file',
   'no-class',
+  'no-roster',
   'too-big',
   'no-tls',
   'no-code',

@@ -106,6 +106,8 @@ export const GROUPS: Readonly<Record<string, string>> = {
   ...{ 'class forget': CLASS_DATA, 'class labs start': 'Labs:' },
   ...{ runs: 'Recorded runs:', record: 'Recorded runs:' },
   ...{ doctor: 'This machine:', toolchain: 'This machine:' },
+  ...{ results: 'The course:', 'results export': 'Commands:' },
+  ...{ ci: 'The course:', 'ci check': 'Commands:', 'ci report': 'Commands:' },
   ...{ new: AUTHORS, 'new lab': 'Commands:' },
   ...{ verify: AUTHORS, lessons: AUTHORS, recordings: AUTHORS, test: AUTHORS },
 }
@@ -134,6 +136,8 @@ export const ARGUMENTS: Readonly<Record<string, string>> = {
   title: 'title of the class, which learners see when they join',
   text: 'the message, which learners see beside their lesson',
   lesson: 'id of a lesson, such as etcd/quorum',
+  'results export file': 'file to write; by default standard output',
+  'ci report file': 'the output of `halab grade --json`; by default standard input',
   'class roster file': 'CSV file with the people who can join',
   'class export file': 'file to write; by default standard output',
   'class import file': 'file that `halab class export` has written',

@@ -14,6 +14,7 @@ import {
   wordsOf,
 } from './add-command.ts'
 import { portNumber, positiveNumber, seconds, wholeNumber } from './arguments.ts'
+import { addCiCommands } from './ci/program.ts'
 import { addClassCommands } from './class-program.ts'
 import { courseOption, type ForCourse } from './course-option.ts'
 import { demandCheckout } from './demand-checkout.ts'
@@ -34,6 +35,7 @@ import {
 } from './help.ts'
 import type { Io } from './io.ts'
 import { addNewCommands } from './new-program.ts'
+import { addResultsCommands } from './results/program.ts'
 import { stopSignals } from './stop-signals.ts'
 
 /** Runs one command line; resolves with its exit status. Throws HalabError. */
@@ -95,7 +97,9 @@ function createProgram(argv: readonly string[], io: Io, end: End): Command {
   addTaskCommands(command, io, withRun)
   addClassCommands(command, io, end)
   addNewCommands(command, io, end)
+  addResultsCommands(command, io, end)
   addMachineCommands(command, io, end)
+  addCiCommands(command, io, end)
   return program
 }
 

@@ -41,15 +41,24 @@ export async function checkNamespaces(machine: Machine): Promise<Finding> {
   const problem = await tryInLab(machine, ['true'])
   if (problem === null) return fine('Ordinary users can create namespaces')
   if (problem === NO_ROOT_IDS.message) return wrong(problem, NO_ROOT_IDS.hint)
-  for (const { name, value, mend } of FORBIDDING) {
-    const found = await machine.read(`/proc/sys/${name.replaceAll('.', '/')}`)
-    if (found?.trim() === value)
-      return wrong(
-        `User namespaces are forbidden: ${name} is ${value}`,
-        `sudo sysctl -w ${name}=${mend}   (to keep it: echo ${name}=${mend} | sudo tee /etc/sysctl.d/60-halab.conf)`,
-      )
+  const setting = await forbiddingSetting(machine)
+  if (!setting) return wrong(`User namespaces do not work here: ${problem}`, CONTAINER_HINT)
+  const { name, value, mend } = setting
+  return wrong(
+    `User namespaces are forbidden: ${name} is ${value}`,
+    `sudo sysctl -w ${name}=${mend}   (to keep it: echo ${name}=${mend} | sudo tee /etc/sysctl.d/60-halab.conf)`,
+  )
+}
+
+/** The first setting that forbids user namespaces on this machine, with the value that allows them. */
+export async function forbiddingSetting(
+  machine: Machine,
+): Promise<(typeof FORBIDDING)[number] | undefined> {
+  for (const setting of FORBIDDING) {
+    const found = await machine.read(`/proc/sys/${setting.name.replaceAll('.', '/')}`)
+    if (found?.trim() === setting.value) return setting
   }
-  return wrong(`User namespaces do not work here: ${problem}`, CONTAINER_HINT)
+  return undefined
 }
 
 /**

@@ -6,9 +6,10 @@ import { join } from 'node:path'
  * Why a package is needed. `lab`: no lab runs without the package. `learner`: it has commands that learners type in a
  * terminal. `test`: only `halab test` needs it. `containers`: tests of the engine kind need it if no container engine
  * is running. `node-image`: these tests need it if they cannot pull a node image. `class`: an ordinary user who opens a
- * class needs it.
+ * class needs it. `spreadsheet`: only `npm run test:gradebooks` needs it.
  */
-export type PackageUse = 'lab' | 'learner' | 'class' | 'test' | 'containers' | 'node-image'
+export type PackageUse =
+  'lab' | 'learner' | 'class' | 'test' | 'containers' | 'node-image' | 'spreadsheet'
 
 export interface SystemPackage {
   readonly name: string
@@ -91,6 +92,15 @@ export const systemPackages: readonly SystemPackage[] = [
   // The proxies with which the documentation puts a course on the internet.
   { name: 'nginx-light', use: 'test', files: [program('nginx')], otherwise: 'nginx' },
   { name: 'caddy', use: 'test', files: [program('caddy')] },
+  {
+    name: 'libreoffice-calc-nogui',
+    use: 'spreadsheet',
+    files: [
+      program('soffice'),
+      ['/usr/lib', '/usr/lib64'].map((lib) => `${lib}/libreoffice/program/libsclo.so`),
+    ],
+    otherwise: 'libreoffice-calc',
+  },
   { name: 'docker.io', use: 'containers', files: [program('dockerd'), program('docker')] },
   { name: 'mmdebstrap', use: 'node-image', files: [program('mmdebstrap')] },
 ]
