@@ -57,6 +57,15 @@ export const MAY_IMPORT = {
     'src/grading/author/index.ts',
     'src/lessons/index.ts',
     'src/recording',
+    'src/submissions/index.ts',
+  ],
+  // Submitted work runs on labs as the scripts of the author gate do.
+  'src/submissions': [
+    'src/grading/gate/index.ts',
+    'src/grading/labs/loaded-lab.ts',
+    'src/grading/replay.ts',
+    'src/recording/index.ts',
+    'src/wire',
   ],
   // `run-block.ts` and `question.ts` define how the page reads a lesson's code blocks and questions, and the tests of
   // the lessons must read them in the same way. For everything else, these tests use a lab's API and terminals.
@@ -90,6 +99,7 @@ export const MAY_IMPORT = {
   graders: ['src/grading/index.ts', 'labs'],
 }
 export const COMMON = [
+  'src/csv.ts',
   'src/disk/index.ts',
   'src/duration.ts',
   'src/errors.ts',

@@ -37,6 +37,8 @@ export default defineConfig({
       // `npm run test:install`.
       installing('package', 'e2e/package/tarball.test.ts'),
       installing('install', 'e2e/package/{git,upgrade}.test.ts'),
+      // Twenty submissions, each on a lab of its own. `npm run test:grade` starts them.
+      { test: { name: 'grade', include: ['e2e/grade/*.test.ts'], testTimeout: 2_400_000 } },
       {
         // These tests are started by e2e/kind/run.ts, which provides a container engine and the node image.
         test: {

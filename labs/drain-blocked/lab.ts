@@ -22,6 +22,7 @@ export const lab = defineLab({
         'How many Pods of web must stay healthy, according to the budget with which the lab starts?',
       points: 1,
       kind: 'question',
+      sameInEveryRun: true,
       hints: {
         unanswered: [
           'The budget contains a percentage. The disruption controller computes the number of Pods from it.',

@@ -20,6 +20,7 @@ export const lab = defineLab({
       title: 'Which webhook could not be called for the Pods of web?',
       points: 1,
       kind: 'question',
+      sameInEveryRun: true,
       hints: {
         unanswered: [
           'A Deployment creates a ReplicaSet, and the ReplicaSet creates Pods. Which of these objects reports an error?',

@@ -148,6 +148,7 @@ export const lab = defineLab({
         'Stop all webhook Pods, then create a Knative Service. Which webhook does the error message name?',
       points: 1,
       kind: 'question',
+      sameInEveryRun: true,
       hints: {
         'not-seen-yet': [
           'When you answered, the webhook still had an endpoint.',

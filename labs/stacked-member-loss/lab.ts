@@ -51,6 +51,7 @@ export const lab = defineLab({
       title: 'Which check of /readyz fails on the API server whose etcd member has stopped?',
       points: 1,
       kind: 'question',
+      sameInEveryRun: true,
       hints: {
         unanswered: [
           'The API server on that node is still running and answers. Send a request to it, not to the balancer.',

@@ -97,7 +97,7 @@ const CLASS_DATA = 'People and results:'
 /** Headings of `halab help`, by command. Commands that are not listed here are shown under `A running lab:`. */
 export const GROUPS: Readonly<Record<string, string>> = {
   ...{ labs: 'The course:', serve: 'The course:', class: 'The course:' },
-  ...{ join: 'The course:' },
+  ...{ join: 'The course:', grade: 'The course:' },
   ...{ 'class open': 'Classes:', 'class close': 'Classes:', 'class ls': 'Classes:' },
   ...{ 'class show': CLASS_TIME, 'class extend': CLASS_TIME, 'class message': CLASS_TIME },
   ...{ 'class lesson': CLASS_TIME, 'class fault': CLASS_TIME, 'class labs': CLASS_TIME },
@@ -120,6 +120,7 @@ export const ARGUMENTS: Readonly<Record<string, string>> = {
   address: 'address of the class’s server, or the link to join that the instructor shows',
   code: 'code of the class, or your return code; not needed if the address is the link to join',
   lab: 'id of a lab; `halab labs` lists them',
+  work: 'a script, a manifest, a recording, or a folder or zip file with one or many submissions',
   'new lab id': 'id of the new lab: lower-case letters, digits and dashes',
   labs: 'ids of labs; by default all',
   lessons: 'lessons (etcd/quorum), modules (etcd) or labs; by default all',

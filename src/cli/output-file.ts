@@ -1,6 +1,6 @@
 /** Writes the result of a command to a file of the user's choice, or to standard output. */
-import { access, constants, realpath, stat, writeFile } from 'node:fs/promises'
-import { dirname } from 'node:path'
+import { access, appendFile, constants, mkdir, realpath, stat, writeFile } from 'node:fs/promises'
+import { dirname, resolve } from 'node:path'
 import { replaceFile } from '../disk/index.ts'
 import { HalabError } from '../errors.ts'
 import type { Io } from './io.ts'
@@ -23,6 +23,21 @@ export async function writeOutput(out: string, content: Buffer, mode = 0o644): P
       cause,
     })
   }
+}
+
+/**
+ * Throws `bad-file` if the file cannot be written. This is checked first: otherwise the results would be lost after the
+ * labs have run for an hour.
+ */
+export async function mustBeWritable(file: string): Promise<void> {
+  await mkdir(dirname(resolve(file)), { recursive: true })
+    .then(() => appendFile(file, ''))
+    .catch((cause: unknown) => {
+      throw new HalabError('bad-file', `${file} cannot be written`, {
+        hint: 'Name a file in a folder that you may write to.',
+        cause,
+      })
+    })
 }
 
 async function mayWriteIn(folder: string): Promise<boolean> {

@@ -20,6 +20,7 @@ import { demandCheckout } from './demand-checkout.ts'
 import { EVIDENCE_KINDS } from './evidence-kinds.ts'
 import { EXIT } from './exit.ts'
 import { reportFailure } from './failure.ts'
+import { addGradeCommand } from './grade/program.ts'
 import {
   EXEC_HELP,
   EXIT_HELP,
@@ -94,6 +95,7 @@ function createProgram(argv: readonly string[], io: Io, end: End): Command {
   addLabCommands(command, io, end, withRun)
   addTaskCommands(command, io, withRun)
   addClassCommands(command, io, end)
+  addGradeCommand(command, io, end)
   addNewCommands(command, io, end)
   addMachineCommands(command, io, end)
   return program

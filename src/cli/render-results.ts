@@ -2,7 +2,7 @@ import type { Results, TaskResult, TaskStatus } from '../wire/results.ts'
 import { type Io, paint } from './io.ts'
 import { table } from './table.ts'
 
-const MARKS: Record<TaskStatus, readonly ['green' | 'yellow' | 'red', string]> = {
+export const MARKS: Record<TaskStatus, readonly ['green' | 'yellow' | 'red', string]> = {
   pass: ['green', '✓'],
   fail: ['yellow', '✗'],
   error: ['red', '!'],

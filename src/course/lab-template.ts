@@ -56,6 +56,7 @@ export const lab = defineLab({
       title: 'In which phase is a Pod that is created meanwhile?',
       points: 1,
       kind: 'question',
+      sameInEveryRun: true,
       choices: ['Pending', 'Running', 'Failed'],
       hints: {
         'wrong-answer': ['A kubelet starts only the Pods that are assigned to its node.'],

@@ -37,3 +37,8 @@ export const BLINDED_WATCH_MS = 5_000
 export const SCRIPT_LIMIT_MS = 240_000
 /** How often the gate requests results; the agent grades every second by itself. */
 export const GATE_POLL_MS = 500
+
+/** How often a replay grades, on the clock of its run: as often as the agent did. */
+export const REPLAY_STEP_MS = 1_000
+/** The recorder writes the result of a probe at most this much later: every 5 s, and a probe takes up to 2 s. */
+export const HELD_MS = 7_000

@@ -3,6 +3,7 @@
  * src/errors.ts.
  */
 export type * from './evidence.ts'
+export type * from './grades.ts'
 export type * from './lab.ts'
 export type * from './results.ts'
 export type * from './state.ts'

@@ -1,6 +1,6 @@
 import { execFile } from 'node:child_process'
-import { appendFile, mkdir, writeFile } from 'node:fs/promises'
-import { dirname, join, resolve } from 'node:path'
+import { writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { endRun, launchRun } from '../../engines/launch.ts'
 import {
@@ -26,6 +26,7 @@ import type { EngineName } from '../../wire/lab.ts'
 import type { ForCourse } from '../course-option.ts'
 import { EXIT } from '../exit.ts'
 import { type Io, note, print, printJson } from '../io.ts'
+import { mustBeWritable } from '../output-file.ts'
 import { programsOf } from '../../wire/addons.ts'
 import { prepare } from '../prepare.ts'
 import { renderGate, renderRow } from '../render-gate.ts'
@@ -176,21 +177,6 @@ async function commit(course: string): Promise<string> {
     ({ stdout }) => stdout.trim(),
     () => 'no-commit',
   )
-}
-
-/**
- * Throws `bad-file` if the file cannot be written. This is checked first: otherwise the results would be lost after the
- * labs have run for an hour.
- */
-async function mustBeWritable(file: string): Promise<void> {
-  await mkdir(dirname(resolve(file)), { recursive: true })
-    .then(() => appendFile(file, ''))
-    .catch((cause: unknown) => {
-      throw new HalabError('bad-file', `${file} cannot be written`, {
-        hint: 'Name a file in a folder that you may write to.',
-        cause,
-      })
-    })
 }
 
 function contractRow({ lab, run, expected, got, code, ms, round, seed }: GateRow, repeat: number) {

@@ -16,6 +16,8 @@ import type { GateRun, ScriptEnd } from './run.ts'
 const RUN_SCRIPT = 'f=$(mktemp) && cat >"$f" && exec bash -euo pipefail "$f" </dev/null'
 /** How much of the end of a script's output a report contains. */
 const OUTPUT_TAIL_BYTES = 2000
+/** An agent accepts frames of at most 64 KiB. */
+const FRAME_BYTES = 32 << 10
 
 /**
  * Waits until the lab of `agent` is ready. Disposing of the run ends the lab. If the lab cannot
@@ -80,7 +82,9 @@ function runScript(
         timeoutMs: limitMs,
       }
       socket.send(JSON.stringify(request))
-      socket.send(Buffer.from(source))
+      const bytes = Buffer.from(source)
+      for (let at = 0; at < bytes.length; at += FRAME_BYTES)
+        socket.send(bytes.subarray(at, at + FRAME_BYTES))
       socket.send(JSON.stringify({ eof: true }))
     })
     socket.on('message', (raw: RawData, isBinary: boolean) => {
@@ -91,7 +95,8 @@ function runScript(
       }
       const end = JSON.parse(raw.toString()) as ExecEnd
       if ('error' in end) reject(new HalabError(end.error.code, end.error.message))
-      else resolve({ exitCode: end.timedOut ? 124 : end.exitCode, output })
+      else if (end.timedOut) resolve({ exitCode: 124, timedOut: true, output })
+      else resolve({ exitCode: end.exitCode, output })
     })
     socket.once('error', (cause) => reject(new HalabError('lab-gone', cause.message, { cause })))
     socket.once('close', () =>

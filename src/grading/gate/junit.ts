@@ -20,7 +20,7 @@ export function junit(rows: readonly GateRow[]): string {
 
 function suite(lab: string, rows: readonly GateRow[]): string {
   return [
-    `  <testsuite name="${escaped(lab)}" ${counts(rows)}>`,
+    `  <testsuite name="${escapedXml(lab)}" ${counts(rows)}>`,
     ...rows.map(testCase),
     '  </testsuite>',
   ].join('\n')
@@ -28,11 +28,11 @@ function suite(lab: string, rows: readonly GateRow[]): string {
 
 function testCase(row: GateRow): string {
   const name = row.round > 1 ? `${row.run} (round ${row.round})` : row.run
-  const head = `    <testcase classname="${escaped(row.lab)}" name="${escaped(name)}" time="${inSeconds(row.ms)}"`
+  const head = `    <testcase classname="${escapedXml(row.lab)}" name="${escapedXml(name)}" time="${inSeconds(row.ms)}"`
   if (row.ok) return `${head}/>`
   const said = `expected ${row.expected}, got ${row.got} (${row.code})`
   const text = row.seed === null ? row.message : `${row.message}\nseed ${row.seed}`
-  return `${head}>\n      <failure message="${escaped(said)}">${escaped(text)}</failure>\n    </testcase>`
+  return `${head}>\n      <failure message="${escapedXml(said)}">${escapedXml(text)}</failure>\n    </testcase>`
 }
 
 function counts(rows: readonly GateRow[]): string {
@@ -56,7 +56,7 @@ const ENTITIES: Readonly<Record<string, string>> = {
  * Escapes a text for XML. Removes the control characters that XML does not allow, because scripts print such characters
  * for colours.
  */
-function escaped(text: string): string {
+export function escapedXml(text: string): string {
   return text
     .replaceAll(/[^\t\n\x20-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu, '')
     .replaceAll(/[&<>"'\n]/g, (each) => ENTITIES[each] ?? each)

@@ -4,6 +4,8 @@ import type { Results } from '../../wire/results.ts'
 /** How a script ended on the workstation. */
 export interface ScriptEnd {
   readonly exitCode: number | null
+  /** Set if the script was stopped at its time limit. */
+  readonly timedOut?: true
   /** The end of the script's output, for the report. */
   readonly output: string
 }

@@ -29,6 +29,7 @@ export const lab = defineLab({
       title: 'What happens to the Pod that already runs on w-1?',
       points: 1,
       kind: 'question',
+      sameInEveryRun: true,
       choices: ['It stays', 'It is evicted'],
       hints: {
         'wrong-answer': ['Only the scheduler reads spec.unschedulable.'],

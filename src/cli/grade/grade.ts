@@ -1,0 +1,101 @@
+/** `halab grade`: grades submitted work, prints the results, and writes them to files. */
+import { availableParallelism } from 'node:os'
+import { join } from 'node:path'
+import { freeMemoryBytes } from '../../engines/launch.ts'
+import { HalabError } from '../../errors.ts'
+import { contentOf } from '../../grading/gate/index.ts'
+import { loadLab, requireEngine } from '../../grading/labs/load.ts'
+import type { LoadedLab } from '../../grading/labs/loaded-lab.ts'
+import { checkoutDir, stateDir } from '../../paths.ts'
+import {
+  findSubmissions,
+  GRADE_LIMITS,
+  gradeAll,
+  gradesCsv,
+  gradesJunit,
+  openKeptGrades,
+} from '../../submissions/index.ts'
+import type { GradeReport } from '../../wire/grades.ts'
+import { counted } from '../../words.ts'
+import type { ForCourse } from '../course-option.ts'
+import { EXIT } from '../exit.ts'
+import { type Io, note, print, printJson } from '../io.ts'
+import { mustBeWritable, writeOutput } from '../output-file.ts'
+import { prepareLabsFor, startLab } from './labs.ts'
+import { renderProgress, renderReport } from './render.ts'
+
+export interface GradeOptions extends ForCourse {
+  readonly lab: string
+  /** Paths of submissions, or of folders and zip files with submissions. */
+  readonly work: readonly string[]
+  readonly jobs?: number
+  /** Time limit of each script, in seconds. */
+  readonly timeout?: number
+  readonly junit?: string
+  readonly csv?: string
+  readonly one?: boolean
+  readonly each?: boolean
+  readonly fresh?: boolean
+  readonly sharedUser?: boolean
+}
+
+/** Returns 3 if a submission has an `error`, otherwise 1 if one has failed. */
+export async function grade(options: GradeOptions, io: Io, signal: AbortSignal): Promise<number> {
+  const lab = await loadLab(options.course ?? checkoutDir, options.lab)
+  const report = await reportOf(lab, options, io, signal)
+  if (io.json) printJson(io, report)
+  else print(io, renderReport(report, io.stdout))
+  if (options.junit !== undefined)
+    await writeOutput(options.junit, Buffer.from(gradesJunit(report)))
+  if (options.csv !== undefined)
+    await writeOutput(options.csv, Buffer.from(gradesCsv(report, lab.spec.tasks)))
+  const statuses = new Set(report.submissions.map(({ status }) => status))
+  if (statuses.has('error')) return EXIT.failed
+  return statuses.has('fail') ? EXIT.no : EXIT.done
+}
+
+async function reportOf(
+  lab: LoadedLab,
+  options: GradeOptions,
+  io: Io,
+  signal: AbortSignal,
+): Promise<GradeReport> {
+  const { course = checkoutDir, fresh = false, sharedUser = false } = options
+  const timeoutMs = timeoutMsOf(options)
+  const { id, title } = lab.spec
+  requireEngine(lab.spec, 'namespaces')
+  const layout = options.one ? 'one' : options.each ? 'each' : 'guess'
+  const { submissions, skipped } = await findSubmissions(options.work, layout)
+  for (const file of [options.junit, options.csv])
+    if (file !== undefined) await mustBeWritable(file)
+  const labs = { spec: lab.spec, course, sharedUser }
+  await prepareLabsFor(labs, signal)
+  const jobs = Math.min(options.jobs ?? (await defaultJobs()), submissions.length)
+  const sources = await contentOf(checkoutDir, id, 'namespaces', course)
+  const kept = await openKeptGrades(join(stateDir(), 'grades'), `${sources} ${timeoutMs}`)
+  note(io, `Grading ${counted(submissions.length, 'submission')} for ${id}, ${jobs} at a time.`)
+  let done = 0
+  const results = await gradeAll(submissions, {
+    ...{ lab, jobs, timeoutMs, kept, fresh, signal },
+    start: () => startLab(labs, signal),
+    report(result, when) {
+      done += 1
+      note(io, `${done}/${submissions.length} ${renderProgress(result, when, io.stderr)}`)
+    },
+  })
+  return { version: 1, lab: id, title, submissions: results, skipped }
+}
+
+function timeoutMsOf({ timeout }: GradeOptions): number {
+  const ms = timeout === undefined ? GRADE_LIMITS.scriptMs : Math.ceil(timeout * 1000)
+  if (ms <= GRADE_LIMITS.scriptMaxMs) return ms
+  throw new HalabError('usage', `--timeout ${timeout} is too long`, {
+    hint: `A script can run for at most ${GRADE_LIMITS.scriptMaxMs / 1000} seconds.`,
+  })
+}
+
+/** A lab uses two cores while it boots. With fewer, the times that graders measure would depend on the neighbours. */
+async function defaultJobs(): Promise<number> {
+  const byMemory = (await freeMemoryBytes()) / GRADE_LIMITS.jobBytes
+  return Math.max(1, Math.floor(Math.min(availableParallelism() / 2, byMemory)))
+}

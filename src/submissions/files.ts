@@ -1,0 +1,65 @@
+/** Reads the files of one submission into memory, within its limits. */
+import { HalabError } from '../errors.ts'
+import type { GradeNote } from '../wire/grades.ts'
+import { type Entry, entriesOf } from './entry.ts'
+import { GRADE_LIMITS } from './limits.ts'
+import { isZip, openZip } from './zip.ts'
+
+export interface SubmittedFile {
+  /** Relative, with `/` between its parts, and without `..`. */
+  readonly path: string
+  readonly content: Buffer
+}
+
+export interface SubmittedFiles {
+  readonly files: readonly SubmittedFile[]
+  readonly notes: readonly GradeNote[]
+}
+
+/**
+ * Zip files are unpacked where they are, but not zip files inside them. Folders that contain everything are left out of
+ * the paths. Throws `too-big` before it reads the file that would exceed a limit, and `bad-zip`.
+ */
+export async function filesOf(entries: readonly Entry[]): Promise<SubmittedFiles> {
+  const files = new Map<string, Buffer>()
+  const links: string[] = []
+  const used = { bytes: 0, entries: 0 }
+
+  async function add(entry: Entry, above: readonly string[], from: 'zip' | 'outside') {
+    const parts = [...above, entry.name]
+    used.entries += 1
+    if (used.entries > GRADE_LIMITS.submissionFiles)
+      throw tooBig(`more than ${GRADE_LIMITS.submissionFiles} files and folders`)
+    if (parts.length > GRADE_LIMITS.folderDepth)
+      throw tooBig(`more than ${GRADE_LIMITS.folderDepth} levels of folders`)
+    if (entry.kind === 'folder') {
+      for (const each of await entriesOf(entry)) await add(each, parts, from)
+    } else if (entry.kind === 'other') links.push(entry.name)
+    else if (used.bytes + entry.bytes > GRADE_LIMITS.submissionBytes)
+      throw tooBig(`more than ${GRADE_LIMITS.submissionBytes / 2 ** 20} MiB of files`)
+    else if (from === 'outside' && isZip(entry) && entry.bytes > 0) {
+      for (const each of await entriesOf(await openZip(entry))) await add(each, above, 'zip')
+    } else {
+      used.bytes += entry.bytes
+      files.set(parts.join('/'), await entry.read())
+    }
+  }
+
+  for (const entry of entries) await add(entry, [], 'outside')
+  const message = `Links and special files were left out: ${links.join(', ')}.`
+  return {
+    files: unwrapped([...files].map(([path, content]) => ({ path, content }))),
+    notes: links.length > 0 ? [{ code: 'links-left-out', message }] : [],
+  }
+}
+
+function unwrapped(files: readonly SubmittedFile[]): readonly SubmittedFile[] {
+  const folder = /^[^/]*\//.exec(files[0]?.path ?? '')?.[0]
+  if (folder === undefined || !files.every(({ path }) => path.startsWith(folder))) return files
+  return unwrapped(files.map((file) => ({ ...file, path: file.path.slice(folder.length) })))
+}
+
+const tooBig = (what: string): HalabError =>
+  new HalabError('too-big', `The submission has ${what}.`, {
+    hint: 'Submit only the script and the files that it needs.',
+  })

@@ -1,0 +1,94 @@
+/** Grades submissions, several at a time. Whatever goes wrong with one of them becomes its own result. */
+import { errorBody } from '../errors.ts'
+import type { LoadedLab } from '../grading/labs/loaded-lab.ts'
+import type { Grade, SubmissionResult } from '../wire/grades.ts'
+import { filesOf, type SubmittedFile } from './files.ts'
+import type { Submission } from './find.ts'
+import type { KeptGrades } from './kept-grades.ts'
+import { gradeOf, type Outcome } from './outcome.ts'
+import { judgeRecording } from './recorded-work.ts'
+import { runWork, type SubmissionLab } from './run-work.ts'
+import { workOf } from './work.ts'
+
+export interface Grading {
+  readonly lab: LoadedLab
+  readonly jobs: number
+  readonly timeoutMs: number
+  readonly kept: KeptGrades
+  /** If true, grades of earlier commands are not used. */
+  readonly fresh: boolean
+  readonly signal: AbortSignal
+  start(): Promise<SubmissionLab>
+  /** Called for each result as soon as it is stored. `earlier`: an earlier command has graded it. */
+  report(result: SubmissionResult, when: 'now' | 'earlier'): void
+}
+
+/** Errors of tasks that would be the same in another run. */
+const LASTING_ERRORS = new Set(['answer-depends-on-run', 'bad-answers'])
+
+/** Returns the results in the order of the submissions. Throws the signal's reason, after all labs have ended. */
+export async function gradeAll(
+  submissions: readonly Submission[],
+  grading: Grading,
+): Promise<SubmissionResult[]> {
+  const results: SubmissionResult[] = []
+  const waiting = submissions.entries()
+  const lane = async () => {
+    for (const [at, submission] of waiting) {
+      grading.signal.throwIfAborted()
+      const { id, path, learner } = submission
+      const { grade, when } = await gradeOne(submission, grading)
+      results[at] = { id, path, learner, ...grade }
+      grading.report(results[at], when)
+    }
+  }
+  const lanes = Array.from({ length: Math.min(grading.jobs, submissions.length) }, lane)
+  await Promise.allSettled(lanes)
+  await Promise.all(lanes)
+  return results
+}
+
+async function gradeOne(
+  { id, entries }: Submission,
+  grading: Grading,
+): Promise<{ grade: Grade; when: 'now' | 'earlier' }> {
+  const began = performance.now()
+  const graded = (outcome: Outcome) =>
+    gradeOf(outcome, grading.lab.spec.tasks, performance.now() - began)
+  try {
+    const { files, notes } = await filesOf(entries)
+    const kept = grading.kept.of(id, files)
+    const earlier = grading.fresh ? undefined : await kept.read()
+    if (earlier && isFinal(earlier)) return { grade: earlier, when: 'earlier' }
+    const outcome = await outcomeOf(files, grading)
+    const grade = graded({ ...outcome, notes: [...notes, ...(outcome.notes ?? [])] })
+    // On a full disk, the grade is still reported. The next command then grades this submission again.
+    await kept.write(grade).catch(() => undefined)
+    return { grade, when: 'now' }
+  } catch (error) {
+    grading.signal.throwIfAborted()
+    const { code, message, hint } = errorBody(error, 'not-graded')
+    const said = hint ? `${message.replace(/\.?$/, '.')} ${hint}` : message
+    const problem = { status: 'error', code, message: said } as const
+    return { grade: graded({ verdicts: [], problem }), when: 'now' }
+  }
+}
+
+async function outcomeOf(files: readonly SubmittedFile[], grading: Grading): Promise<Outcome> {
+  const { lab, timeoutMs, signal } = grading
+  const work = workOf(files)
+  if (work.kind === 'empty') {
+    const message =
+      'The submission is empty. Check that the file was saved before it was submitted.'
+    return { verdicts: [], problem: { status: 'fail', code: 'empty-submission', message } }
+  }
+  if (work.kind === 'recording')
+    return judgeRecording(work.file, lab, AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)]))
+  await using running = await grading.start()
+  return await runWork(work, running, { tasks: lab.spec.tasks, timeoutMs, signal })
+}
+
+/** A task that could not be observed gets another run, because a busy machine may have been the cause. */
+const isFinal = ({ status, tasks }: Grade): boolean =>
+  status !== 'error' ||
+  tasks.every((task) => task.status !== 'error' || LASTING_ERRORS.has(task.code))

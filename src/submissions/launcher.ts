@@ -1,0 +1,35 @@
+/** Writes the script that puts a submission's files into the learner's home folder and runs them there. Pure. */
+import { basename, dirname } from 'node:path'
+import type { LabWork } from './work.ts'
+
+const quoted = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`
+const pathOf = (path: string): string => quoted(`./${path}`)
+
+/**
+ * The output passes through a file. A job that the script leaves in the background would keep a pipe open, and the
+ * script would seem to hang. `tail` ends when the script has ended.
+ */
+const OUTPUT = `output=$(mktemp)
+(tail -n +1 -s 0.2 -f --pid=$$ "$output" &)
+exec >>"$output" 2>&1`
+
+/** A terminal of a lab has this alias. */
+const ALIAS = 'k() { kubectl "$@"; }; export -f k'
+
+/** The result is for `bash -e` in the home folder. The submitted script itself continues after an error, as typing does. */
+export function launcherOf({ files, script, manifests }: LabWork): string {
+  return [
+    OUTPUT,
+    ...files.flatMap(({ path, content }) => [
+      `mkdir -p ${pathOf(dirname(path))}`,
+      `base64 -d >${pathOf(path)} <<'END_OF_FILE'\n${content.toString('base64')}\nEND_OF_FILE`,
+      `chmod +x ${pathOf(path)}`,
+    ]),
+    'status=0',
+    ...manifests.map((path) => `kubectl apply -f ${pathOf(path)} || status=$?`),
+    ...(script === null
+      ? ['exit $status']
+      : [ALIAS, `cd ${pathOf(dirname(script))}`, `exec bash ${pathOf(basename(script))}`]),
+    '',
+  ].join('\n')
+}

@@ -1,0 +1,45 @@
+/** Judges a submitted recording. It needs no lab, and its result is self-reported. */
+import { gunzipSync } from 'node:zlib'
+import { HalabError } from '../errors.ts'
+import type { LoadedLab } from '../grading/labs/loaded-lab.ts'
+import { replay } from '../grading/replay.ts'
+import { parseRecording } from '../recording/index.ts'
+import { textOf } from '../text-file.ts'
+import type { SubmittedFile } from './files.ts'
+import { GRADE_LIMITS } from './limits.ts'
+import type { Outcome } from './outcome.ts'
+
+/** Throws `bad-recording`, `too-big`, `other-lab`, and the signal's reason. */
+export async function judgeRecording(
+  file: SubmittedFile,
+  lab: LoadedLab,
+  signal: AbortSignal,
+): Promise<Outcome> {
+  const { head, lines } = parseRecording(textOf(unpacked(file)))
+  const { id } = lab.spec
+  if (head.lab !== id)
+    throw new HalabError('other-lab', `${file.path} is a run of ${head.lab.slice(0, 60)}.`, {
+      hint: `Submit a recording of ${id}.`,
+    })
+  const { verdicts, taken } = await replay(lab, head, lines, signal)
+  const message = `These tasks need a running lab, so their verdicts are the recorded ones: ${taken.join(', ')}.`
+  return {
+    verdicts,
+    selfReported: true,
+    notes: taken.length > 0 ? [{ code: 'recorded-verdicts', message }] : [],
+    run: { name: head.name.slice(0, 60), seed: Number(head.seed) },
+  }
+}
+
+function unpacked({ path, content }: SubmittedFile): Buffer {
+  if (content[0] !== 0x1f || content[1] !== 0x8b) return content
+  try {
+    return gunzipSync(content, { maxOutputLength: GRADE_LIMITS.recordingBytes })
+  } catch (cause) {
+    const hint = 'Submit the file that `halab record NAME --out run.jsonl.gz` writes.'
+    const mib = GRADE_LIMITS.recordingBytes / 2 ** 20
+    throw cause instanceof RangeError
+      ? new HalabError('too-big', `${path} has more than ${mib} MiB when unpacked.`, { hint })
+      : new HalabError('bad-recording', `${path} cannot be unpacked.`, { hint, cause })
+  }
+}

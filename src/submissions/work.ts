@@ -1,0 +1,121 @@
+/** Decides what the files of a submission are: its script, manifests, answers or recording. Pure. */
+import { basename, dirname } from 'node:path'
+import { HalabError } from '../errors.ts'
+import { textOf } from '../text-file.ts'
+import type { GradeNote } from '../wire/grades.ts'
+import {
+  isAnswersName,
+  isMainScriptName,
+  isManifestName,
+  isRecordingName,
+  isScriptName,
+} from './file-names.ts'
+import type { SubmittedFile } from './files.ts'
+
+export type Work =
+  | { readonly kind: 'empty' }
+  | { readonly kind: 'recording'; readonly file: SubmittedFile }
+  | LabWork
+
+/** Work that needs a lab. */
+export interface LabWork {
+  readonly kind: 'lab'
+  /** All files. Scripts, manifests and answers are in UTF-8 and have Linux line ends. */
+  readonly files: readonly SubmittedFile[]
+  readonly script: string | null
+  /** Paths of the manifests that halab applies, in their order. */
+  readonly manifests: readonly string[]
+  /** The text of the file `answers`. */
+  readonly answers: string | null
+  readonly notes: readonly GradeNote[]
+}
+
+/** Throws `nothing-to-run`, `several-scripts`, `several-recordings`. */
+export function workOf(submitted: readonly SubmittedFile[]): Work {
+  const files = submitted.map((file) => (isText(file) ? forLinux(file) : file))
+  const filled = files.filter(({ content }) => /\S/.test(content.toString('latin1')))
+  if (filled.length === 0) return { kind: 'empty' }
+  const scripts = filled.filter(isScript)
+  const script = mainOf(scripts)
+  const manifests = filled.filter(isManifest).filter((file) => !isNamedIn(scripts, file))
+  const recordings = filled.filter(isRecording)
+  if (!script && manifests.length === 0 && recordings.length > 0)
+    return { kind: 'recording', file: onlyRecording(recordings) }
+  const [answers] = topmost(filled.filter(({ path }) => isAnswersName(basename(path))))
+  if (!script && manifests.length === 0 && !answers)
+    throw new HalabError('nothing-to-run', `halab cannot run ${listed(filled)}.`, {
+      hint: 'Submit a shell script (.sh), manifests (.yaml), a file named answers, or a recording.',
+    })
+  const converted = files.filter((file, at) => file !== submitted[at])
+  const message = `Windows line ends or encodings were converted in ${listed(converted)}.`
+  return {
+    kind: 'lab',
+    files,
+    script: script?.path ?? null,
+    manifests: manifests.map(({ path }) => path),
+    answers: answers?.content.toString() ?? null,
+    notes: converted.length > 0 ? [{ code: 'saved-on-windows', message }] : [],
+  }
+}
+
+const startOf = ({ content }: SubmittedFile): string => textOf(content.subarray(0, 200))
+
+const isScript = (file: SubmittedFile): boolean =>
+  isScriptName(file.path) || /^#!.*\b(ba|da|z)?sh\b/.test(startOf(file))
+
+const isManifest = ({ path, content }: SubmittedFile): boolean =>
+  isManifestName(basename(path)) && content.includes('apiVersion')
+
+const isRecording = (file: SubmittedFile): boolean =>
+  isRecordingName(file.path) ||
+  /(?<!\.tar)\.gz$/i.test(file.path) ||
+  startOf(file).startsWith('{"recording":')
+
+function isText(file: SubmittedFile): boolean {
+  const name = basename(file.path)
+  return isScript(file) || isManifestName(name) || isAnswersName(name)
+}
+
+/** Returns the same object if the file needs no change. */
+function forLinux(file: SubmittedFile): SubmittedFile {
+  const { content } = file
+  const hasMark = /^(\xef\xbb\xbf|\xff\xfe)/.test(content.toString('latin1', 0, 3))
+  if (!hasMark && !content.includes('\r\n')) return file
+  return { ...file, content: Buffer.from(textOf(content)) }
+}
+
+function mainOf(scripts: readonly SubmittedFile[]): SubmittedFile | undefined {
+  const named = scripts.filter(({ path }) => isMainScriptName(basename(path)))
+  const candidates = topmost(named.length > 0 ? named : scripts)
+  if (candidates.length <= 1) return candidates[0]
+  throw new HalabError('several-scripts', `It is unclear which to run: ${listed(candidates)}.`, {
+    hint: 'Name one of them solution.sh. It can call the others.',
+  })
+}
+
+function onlyRecording(recordings: readonly SubmittedFile[]): SubmittedFile {
+  const [first, second] = recordings
+  if (first && !second) return first
+  throw new HalabError('several-recordings', `It is unclear which counts: ${listed(recordings)}.`, {
+    hint: 'Submit one recording.',
+  })
+}
+
+/** A script that names a manifest or its folder decides itself when and where the manifest is used. */
+function isNamedIn(scripts: readonly SubmittedFile[], { path }: SubmittedFile): boolean {
+  const folder = dirname(path)
+  const names = [basename(path), ...(folder === '.' ? [] : [`${folder}/`, `-f ${folder}`])]
+  return scripts.some(({ content }) => names.some((name) => content.includes(name)))
+}
+
+function topmost(files: readonly SubmittedFile[]): SubmittedFile[] {
+  const depthOf = ({ path }: SubmittedFile) => path.split('/').length
+  const least = Math.min(...files.map(depthOf))
+  return files.filter((file) => depthOf(file) === least)
+}
+
+function listed(files: readonly SubmittedFile[]): string {
+  const shown = files.slice(0, 5).map(({ path }) => path)
+  const more = files.length - shown.length
+  return shown.join(', ') + (more > 0 ? ` and ${more} more` : '')
+}
