@@ -1,5 +1,5 @@
 /** A file for the import of Canvas's gradebook. Canvas looks for a person by ID, SIS ID, login and name, in this order. */
-import { csvOf } from './csv.ts'
+import { csvOf } from '../../../csv.ts'
 import type { FormatFor } from './format.ts'
 import { isSelfReported, resultIn, type Table } from './sheet.ts'
 import { emptyCells, fragileNumbers, someOf } from './warnings.ts'
