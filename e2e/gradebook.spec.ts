@@ -23,8 +23,7 @@ test('the dialog says who is left out, and saves the file that the command write
   await expect(page.locator('.opening-form')).toBeVisible()
   const file = JSON.parse(await readFile(CLASS, 'utf8')) as object
   const { id } = await ask<ClassState>(page, 'POST', '/class/import', file)
-  await page.goto(await school.link('/class/'))
-  await page.locator('.older').getByRole('link', { name: 'HA day' }).click()
+  await page.goto(new URL(`/class/?class=${id}`, page.url()).href)
   await page.getByRole('button', { name: 'More' }).click()
   await page.getByRole('menuitem', { name: 'Export to a gradebook' }).click()
   const dialog = page.getByRole('dialog')
@@ -44,7 +43,6 @@ test('the dialog says who is left out, and saves the file that the command write
     await page.setViewportSize({ width, height: 900 })
     expect(await dialog.evaluate((it) => it.scrollWidth - it.clientWidth)).toBeLessThanOrEqual(0)
     await expectAccessible(page)
-    if (process.env['SHOT']) await page.screenshot({ path: `/tmp/books-${width}.png` })
   }
 
   const download = page.waitForEvent('download')

@@ -33,7 +33,7 @@ export interface Outcome {
 const ORDINARY = 65534
 const SETTING = 'apparmor_restrict_unprivileged_userns'
 const DOCKER_CAPABILITIES =
-  'CHOWN DAC_OVERRIDE FSETID FOWNER MKNOD NET_RAW SETGID SETUID SETFCAP SETPCAP NET_BIND_SERVICE SYS_CHROOT KILL AUDIT_WRITE'
+  '-all,+chown,+dac_override,+fsetid,+fowner,+mknod,+net_raw,+setgid,+setuid,+setfcap,+setpcap,+net_bind_service,+sys_chroot,+kill,+audit_write'
 
 /** `repository` has the content of each file by its path. */
 export async function runJob(
@@ -122,13 +122,9 @@ async function confinement(
   const isRestricted = (await readFile(setting, 'utf8')) === '1\n'
   const isConfined = container === 'default' || container === 'unconfined'
   const filter = container === 'default' ? DOCKER_FILTER : isRestricted ? UBUNTU_FILTER : undefined
-  const capabilities = DOCKER_CAPABILITIES.split(' ').flatMap((each) => [
-    '--cap-add',
-    `CAP_${each}`,
-  ])
   const argv = [
     ['--dev-bind', '/', '/', '--die-with-parent'],
-    isConfined ? ['--cap-drop', 'ALL', ...capabilities, '--ro-bind', '/proc/sys', '/proc/sys'] : [],
+    isConfined ? ['--ro-bind', '/proc/sys', '/proc/sys'] : [],
     isRestricted
       ? ['--tmpfs', '/proc/sys/kernel', '--ro-bind', setting, `/proc/sys/kernel/${SETTING}`]
       : [],
@@ -136,6 +132,7 @@ async function confinement(
     // The ordinary user may not be able to enter the folders above the checkout.
     container ? [] : ['--ro-bind', checkoutDir, join(folder, 'halab')],
     container ? [] : ['setpriv', `--reuid=${ORDINARY}`, `--regid=${ORDINARY}`, '--clear-groups'],
+    isConfined ? ['setpriv', '--inh-caps=-all', `--bounding-set=${DOCKER_CAPABILITIES}`] : [],
   ].flat()
   return { argv, filter: filter && new Uint8Array(filter) }
 }
