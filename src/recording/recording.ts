@@ -88,7 +88,9 @@ function lineOf(text: string, number: number, started: number): Evidence {
   const { n, ms, kind, epoch = 1 } = value
   if (!Number.isInteger(n) || !Number.isFinite(ms) || typeof kind !== 'string')
     throw bad(number, 'n, ms or kind is missing')
-  const at = value['at'] ?? new Date(started + Number(ms)).toISOString()
+  const time = new Date(started + Number(ms))
+  if (Number.isNaN(time.getTime())) throw bad(number, 'ms is not a time')
+  const at = value['at'] ?? time.toISOString()
   return { ...value, epoch, at } as unknown as Evidence
 }
 

@@ -82,8 +82,7 @@ async function outcomeOf(files: readonly SubmittedFile[], grading: Grading): Pro
       'The submission is empty. Check that the file was saved before it was submitted.'
     return { verdicts: [], problem: { status: 'fail', code: 'empty-submission', message } }
   }
-  if (work.kind === 'recording')
-    return judgeRecording(work.file, lab, AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)]))
+  if (work.kind === 'recording') return judgeRecording(work.file, lab, grading)
   await using running = await grading.start()
   return await runWork(work, running, { tasks: lab.spec.tasks, timeoutMs, signal })
 }

@@ -12,6 +12,8 @@ export const GRADE_LIMITS = {
   submissionFiles: 500,
   /** Folders within folders. */
   folderDepth: 16,
+  /** How much of a submission's scripts is searched for the name of each manifest. Real scripts are far shorter. */
+  searchedBytes: MIB,
   /** A recording after gunzip. A lab writes at most 60 MiB of evidence per hour. */
   recordingBytes: 64 * MIB,
   /** A lab has a handful of questions, and an answer has at most 1000 characters. */

@@ -1,5 +1,6 @@
 /** Judges a submitted recording. It needs no lab, and its result is self-reported. */
 import { gunzipSync } from 'node:zlib'
+import { duration } from '../duration.ts'
 import { HalabError } from '../errors.ts'
 import type { LoadedLab } from '../grading/labs/loaded-lab.ts'
 import { replay } from '../grading/replay.ts'
@@ -9,11 +10,11 @@ import type { SubmittedFile } from './files.ts'
 import { GRADE_LIMITS } from './limits.ts'
 import type { Outcome } from './outcome.ts'
 
-/** Throws `bad-recording`, `too-big`, `other-lab`, and the signal's reason. */
+/** Throws `bad-recording`, `too-big`, `other-lab`, `timeout`, and the signal's reason. */
 export async function judgeRecording(
   file: SubmittedFile,
   lab: LoadedLab,
-  signal: AbortSignal,
+  { timeoutMs, signal }: { readonly timeoutMs: number; readonly signal: AbortSignal },
 ): Promise<Outcome> {
   const { head, lines } = parseRecording(textOf(unpacked(file)))
   const { id } = lab.spec
@@ -21,7 +22,18 @@ export async function judgeRecording(
     throw new HalabError('other-lab', `${file.path} is a run of ${head.lab.slice(0, 60)}.`, {
       hint: `Submit a recording of ${id}.`,
     })
-  const { verdicts, taken } = await replay(lab, head, lines, signal)
+  const limit = AbortSignal.timeout(timeoutMs)
+  const replayed = replay(lab, head, lines, AbortSignal.any([signal, limit]))
+  const { verdicts, taken } = await replayed.catch((cause: unknown) => {
+    if (!limit.aborted) throw cause
+    throw new HalabError(
+      'timeout',
+      `${file.path} was not judged after ${duration(timeoutMs, 0)}.`,
+      {
+        hint: 'Grade it again with a longer --timeout.',
+      },
+    )
+  })
   const message = `These tasks need a running lab, so their verdicts are the recorded ones: ${taken.join(', ')}.`
   return {
     verdicts,

@@ -11,6 +11,7 @@ import {
   isScriptName,
 } from './file-names.ts'
 import type { SubmittedFile } from './files.ts'
+import { GRADE_LIMITS } from './limits.ts'
 
 export type Work =
   | { readonly kind: 'empty' }
@@ -37,7 +38,11 @@ export function workOf(submitted: readonly SubmittedFile[]): Work {
   if (filled.length === 0) return { kind: 'empty' }
   const scripts = filled.filter(isScript)
   const script = mainOf(scripts)
-  const manifests = filled.filter(isManifest).filter((file) => !isNamedIn(scripts, file))
+  const commands = Buffer.concat(scripts.map(({ content }) => content)).subarray(
+    0,
+    GRADE_LIMITS.searchedBytes,
+  )
+  const manifests = filled.filter(isManifest).filter((file) => !isNamedIn(commands, file))
   const recordings = filled.filter(isRecording)
   if (!script && manifests.length === 0 && recordings.length > 0)
     return { kind: 'recording', file: onlyRecording(recordings) }
@@ -102,10 +107,10 @@ function onlyRecording(recordings: readonly SubmittedFile[]): SubmittedFile {
 }
 
 /** A script that names a manifest or its folder decides itself when and where the manifest is used. */
-function isNamedIn(scripts: readonly SubmittedFile[], { path }: SubmittedFile): boolean {
+function isNamedIn(commands: Buffer, { path }: SubmittedFile): boolean {
   const folder = dirname(path)
   const names = [basename(path), ...(folder === '.' ? [] : [`${folder}/`, `-f ${folder}`])]
-  return scripts.some(({ content }) => names.some((name) => content.includes(name)))
+  return names.some((name) => commands.includes(name))
 }
 
 function topmost(files: readonly SubmittedFile[]): SubmittedFile[] {
