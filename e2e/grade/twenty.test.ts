@@ -13,7 +13,8 @@ const OPTIONS = ['--jobs', '2', '--json']
 const halab = await halabForTests()
 afterAll(() => halab[Symbol.asyncDispose]())
 
-const labs = async () => JSON.parse((await halab.run(['ls', '--json'])).stdout) as RunSummary[]
+const labs = async () =>
+  JSON.parse((await halab.run(['ls', '--json'])).stdout) as Pick<RunSummary, 'state'>[]
 const resultsIn = (stdout: string) => (JSON.parse(stdout) as GradeReport).submissions
 
 function expectResults(cases: readonly Case[], results: readonly SubmissionResult[]): void {
@@ -56,7 +57,8 @@ test('a download of Moodle gets its results, although the first command is kille
   first.stderr.on('data', (chunk) => (progress += String(chunk)))
   try {
     const isMidway = async () =>
-      /^3\/12 /m.test(progress) && (await labs()).filter(({ ms }) => ms.usable).length === 2
+      /^3\/12 /m.test(progress) &&
+      (await labs()).filter(({ state }) => state === 'ready').length === 2
     await eventually('three results', async () => (await isMidway()) || undefined, 600_000)
   } finally {
     first.kill('SIGKILL')

@@ -1,5 +1,6 @@
 /** Grades a run that is over: the lab's graders read its evidence again, second by second, as they did in the run. */
 import { setImmediate } from 'node:timers/promises'
+import { z } from 'zod'
 import { HalabError } from '../errors.ts'
 import type { Evidence } from '../wire/evidence.ts'
 import type { NodeSummary } from '../wire/lab.ts'
@@ -107,17 +108,24 @@ function* probesNear(lines: readonly Evidence[], from: number, step: 1 | -1, now
   }
 }
 
+const verdictLine = z.object({
+  status: z.enum(['pass', 'fail', 'error']),
+  code: z.string(),
+  message: z.string(),
+  points: z.number().nonnegative().optional(),
+})
+
 /** The last verdict of a task in the evidence. It cannot give more points than the task has. */
 function recordedVerdict(
   { id, max }: TaskResult,
   lines: readonly Evidence[],
 ): Replay['verdicts'][number] {
-  const line = lines.filter((each) => each.kind === 'verdict').findLast(({ task }) => task === id)
-  if (!line || !['pass', 'fail', 'error'].includes(line.status)) {
+  const line = lines.findLast((each) => each.kind === 'verdict' && each.task === id)
+  const verdict = verdictLine.safeParse(line).data
+  if (!verdict) {
     const message = 'The recording has no verdict on this task.'
     return { id, status: 'error', code: 'not-recorded', message, points: 0 }
   }
-  const earned = line.points ?? (line.status === 'pass' ? max : 0)
-  const points = Number.isFinite(earned) ? Math.min(Math.max(earned, 0), max) : 0
-  return { id, status: line.status, code: String(line.code), message: String(line.message), points }
+  const earned = verdict.points ?? (verdict.status === 'pass' ? max : 0)
+  return { id, ...verdict, points: Math.min(earned, max) }
 }

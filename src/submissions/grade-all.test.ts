@@ -25,7 +25,9 @@ async function graded(files: Files, state: string, own: Partial<Grading> = {}) {
     ...{ lab, jobs: 2, timeoutMs: 60_000, fresh: false, signal: new AbortController().signal },
     kept: await openKeptGrades(state, 'sources'),
     start: () => Promise.reject(new HalabError('no-memory', 'too little memory is free')),
-    report: ({ id }, when) => void (when === 'earlier' && earlier.push(id)),
+    report({ id }, when) {
+      if (when === 'earlier') earlier.push(id)
+    },
     ...own,
   })
   return { results, earlier }
@@ -91,6 +93,7 @@ test('a recording with any lines is judged as self-reported or refused, and earn
     ms: fc.nat(9000),
     kind: fc.constantFrom('lease', 'process', 'api', 'etcd', 'pod', 'answer', 'verdict', 'gap'),
     task: fc.constantFrom('work-resumes', 'saved-seconds'),
+    ...{ code: fc.constant('ok'), message: fc.constant('Yes.') },
     status: fc.oneof(fc.constant('pass'), fc.jsonValue()),
     points: fc.oneof(fc.integer(), fc.jsonValue()),
   })

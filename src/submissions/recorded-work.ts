@@ -39,7 +39,7 @@ export async function judgeRecording(
     verdicts,
     selfReported: true,
     notes: taken.length > 0 ? [{ code: 'recorded-verdicts', message }] : [],
-    run: { name: head.name.slice(0, 60), seed: Number(head.seed) },
+    run: { name: head.name.slice(0, 60), seed: Number.isInteger(head.seed) ? head.seed : 0 },
   }
 }
 

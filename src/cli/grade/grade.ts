@@ -94,8 +94,8 @@ function timeoutMsOf({ timeout }: GradeOptions): number {
   })
 }
 
-/** A lab uses two cores while it boots. With fewer, the times that graders measure would depend on the neighbours. */
+/** One lab for each core. With more, the times that graders measure would depend on the neighbours. */
 async function defaultJobs(): Promise<number> {
   const byMemory = (await freeMemoryBytes()) / GRADE_LIMITS.jobBytes
-  return Math.max(1, Math.floor(Math.min(availableParallelism() / 2, byMemory)))
+  return Math.max(1, Math.floor(Math.min(availableParallelism(), byMemory)))
 }
