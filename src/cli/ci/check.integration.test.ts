@@ -1,12 +1,14 @@
 /** The jobs of docs/ci.md on runners that cannot run labs. `npm run test:ci` has the runners that can. */
 import { describe, expect, test } from 'vitest'
+import { thisMachine } from '../../toolchain/index.ts'
 import { githubJob, gitlabJob } from './testing/jobs.ts'
 import { runJob } from './testing/runner.ts'
 
 const SETTING = 'kernel.apparmor_restrict_unprivileged_userns=0'
 
 describe.runIf(process.getuid?.() === 0)('the first step says what to change', () => {
-  test('for an ordinary user without sudo on Ubuntu', async () => {
+  // The ordinary user runs the halab of this checkout, and has to be able to read it.
+  test.skipIf(thisMachine().isClosed())('for an ordinary user without sudo on Ubuntu', async () => {
     const { statuses, log, summary } = await runJob(githubJob(), { ubuntu: 'without-sudo' })
     expect(log).toMatch(
       /^::error title=This runner cannot run labs::User namespaces are forbidden/m,

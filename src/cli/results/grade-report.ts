@@ -47,11 +47,8 @@ export function parseGradeReport(bytes: Buffer, name: string): GradeReport {
   const parsed = REPORT.safeParse(jsonOf(text, name))
   if (parsed.success) return parsed.data
   const [{ path, message } = { path: [], message: '' }] = parsed.error.issues
-  throw new HalabError(
-    'bad-grades',
-    `${[name, path.join('.'), message].filter(Boolean).join(': ')}`,
-    { hint: HINT },
-  )
+  const mistake = [name, path.join('.'), message].filter(Boolean).join(': ')
+  throw new HalabError('bad-grades', mistake, { hint: HINT })
 }
 
 function jsonOf(text: string, name: string): unknown {

@@ -1,9 +1,9 @@
 /** The gradebook of a class on a running server. */
-import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { startFixture } from '../../fakes.ts'
+import { cookieOf, startFixture } from '../../fakes.ts'
 import { nothingReported } from '../reports.ts'
 import { base64, openClass } from '../testing.ts'
 
@@ -11,13 +11,18 @@ const AT = '2026-03-02T13:20:00.000Z'
 const NOTHING = nothingReported(new Date(AT))
 const progress = { ...NOTHING.progress, labs: [{ lab: 'tour', score: 3, max: 3, at: AT }] }
 
-test('results from an own machine or from an imported file count only on request', async () => {
+/** A server whose course has one lesson. */
+async function serverWith(lesson: { readonly id: string; readonly lab: string }) {
   const dist = await mkdtemp(join(tmpdir(), 'halab-t-site-'))
   onTestFinished(() => rm(dist, { recursive: true, force: true }))
   await mkdir(join(dist, '_astro'))
   await writeFile(join(dist, 'index.html'), 'lesson')
-  await writeFile(join(dist, 'course.json'), '[{"id": "start/tour", "lab": "tour"}]')
-  await using own = await startFixture({ dist })
+  await writeFile(join(dist, 'course.json'), JSON.stringify([lesson]))
+  return startFixture({ dist })
+}
+
+test('results from an own machine or from an imported file count only on request', async () => {
+  await using own = await serverWith({ id: 'start/tour', lab: 'tour' })
   const { owner, join: enter, comeBack } = await openClass(own)
   const ask = (body: object, cookie = owner) =>
     own.api(cookie, 'POST', '/api/class/gradebook', body)
@@ -45,4 +50,22 @@ test('results from an own machine or from an imported file count only on request
   const invitation = { role: 'helper', name: 'Ray' }
   const invited = await own.api(owner, 'POST', '/api/class/invitations', invitation)
   expect((await ask({ format: 'csv' }, await comeBack(invited.json['code']))).status).toBe(403)
+})
+
+test('a checked result stays checked when its learner imports it, but not if the file was changed', async () => {
+  await using own = await serverWith({ id: 'etcd/quorum', lab: 'etcd-quorum' })
+  const owner = await own.logIn()
+  const file = await readFile(new URL('../fixtures/class-1.json', import.meta.url), 'utf8')
+  await own.api(owner, 'POST', '/api/class/import', JSON.parse(file) as object)
+  const { json: code } = await own.api(owner, 'POST', '/api/class/seats/1/return', {})
+  const ann = cookieOf(await own.api('', 'POST', '/api/join/return', code))
+  const countedAfter = async (score: number, max: number) => {
+    const labs = [{ lab: 'etcd-quorum', score, max, at: '2026-01-01T00:00:00.000Z' }]
+    const { status } = await own.api(ann, 'POST', '/api/progress/import', { ...progress, labs })
+    expect(status).toBe(200)
+    return (await own.api(owner, 'POST', '/api/class/gradebook', { format: 'csv' })).json['people']
+  }
+  expect([await countedAfter(3, 5), await countedAfter(1, 1), await countedAfter(3, 3)]).toEqual([
+    1, 1, 0,
+  ])
 })
