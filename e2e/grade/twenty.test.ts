@@ -35,7 +35,9 @@ async function expectSameFromRecordings(lab: string, results: readonly Submissio
     const name = run?.name ?? ''
     await halab.run(['record', name, '--out', join(folder.path, `${name}.jsonl.gz`)])
   }
-  const recorded = resultsIn((await halab.run(['grade', lab, folder.path, '--json'])).stdout)
+  const recorded = resultsIn(
+    (await halab.run(['grade', lab, folder.path, '--each', '--json'])).stdout,
+  )
   const points = (result?: SubmissionResult) => result?.tasks.map((task) => task.points)
   expect(recorded.map(({ selfReported }) => selfReported)).toEqual(ran.map(() => true))
   for (const result of ran)

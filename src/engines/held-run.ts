@@ -42,7 +42,14 @@ export async function holdRun(name: string): Promise<HeldRun> {
   return {
     processes: () => countFrom(first),
     kill,
-    [Symbol.asyncDispose]: () => endRun(name, PATIENCE_MS).finally(kill),
+    async [Symbol.asyncDispose]() {
+      // `endRun` would kill the watcher too, which then could not remove the lab's control group.
+      const timer = setTimeout(kill, PATIENCE_MS)
+      await endRun(name).finally(() => {
+        clearTimeout(timer)
+        kill()
+      })
+    },
   }
 }
 

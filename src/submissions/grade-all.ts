@@ -5,6 +5,7 @@ import type { Grade, SubmissionResult } from '../wire/grades.ts'
 import { filesOf, type SubmittedFile } from './files.ts'
 import type { Submission } from './find.ts'
 import type { KeptGrades } from './kept-grades.ts'
+import { loadNotes } from './load-note.ts'
 import { gradeOf, type Outcome } from './outcome.ts'
 import { judgeRecording } from './recorded-work.ts'
 import { runWork, type SubmissionLab } from './run-work.ts'
@@ -84,10 +85,11 @@ async function outcomeOf(files: readonly SubmittedFile[], grading: Grading): Pro
   }
   if (work.kind === 'recording') return judgeRecording(work.file, lab, grading)
   await using running = await grading.start()
-  return await runWork(work, running, { tasks: lab.spec.tasks, timeoutMs, signal })
+  const outcome = await runWork(work, running, { tasks: lab.spec.tasks, timeoutMs, signal })
+  return { ...outcome, notes: [...(outcome.notes ?? []), ...loadNotes(outcome)] }
 }
 
 /** A task that could not be observed gets another run, because a busy machine may have been the cause. */
-const isFinal = ({ status, tasks }: Grade): boolean =>
-  status !== 'error' ||
+const isFinal = ({ code, tasks }: Grade): boolean =>
+  code === 'too-many-processes' ||
   tasks.every((task) => task.status !== 'error' || LASTING_ERRORS.has(task.code))

@@ -39,6 +39,8 @@ export const GRADE_LIMITS = {
   countMs: 500,
   /** Memory that the default of `--jobs` sets aside for each lab. */
   jobBytes: 3 * 2 ** 30,
+  /** With more runnable processes per core, a correct script may be too slow. */
+  busyLoad: 8,
   /** How long finished results are kept: as long as the archives of their runs. */
   keepMs: 30 * 24 * 3_600_000,
 } as const
