@@ -50,6 +50,9 @@ export const MAY_IMPORT = {
     'src/wire',
     'src/join/index.ts',
     'src/server/index.ts',
+    // `halab results export --from` makes a gradebook without a server.
+    'src/server/class/gradebook/index.ts',
+    'src/server/class/roster/index.ts',
     'src/grading/labs/load.ts',
     'src/grading/labs/loaded-lab.ts',
     // `halab verify` runs the author gate, which uses labs through their API, as `halab` does.
@@ -57,6 +60,15 @@ export const MAY_IMPORT = {
     'src/grading/author/index.ts',
     'src/lessons/index.ts',
     'src/recording',
+    'src/submissions/index.ts',
+  ],
+  // Submitted work runs on labs as the scripts of the author gate do.
+  'src/submissions': [
+    'src/grading/gate/index.ts',
+    'src/grading/labs/loaded-lab.ts',
+    'src/grading/replay.ts',
+    'src/recording/index.ts',
+    'src/wire',
   ],
   // `run-block.ts` and `question.ts` define how the page reads a lesson's code blocks and questions, and the tests of
   // the lessons must read them in the same way. For everything else, these tests use a lab's API and terminals.
@@ -90,6 +102,7 @@ export const MAY_IMPORT = {
   graders: ['src/grading/index.ts', 'labs'],
 }
 export const COMMON = [
+  'src/csv.ts',
   'src/disk/index.ts',
   'src/duration.ts',
   'src/errors.ts',

@@ -35,10 +35,15 @@ export default defineConfig({
       },
       // These tests install a learning record store with pip, and are started by `npm run test:xapi`.
       installing('xapi', 'e2e/xapi/*.test.ts'),
+      // `npm run test:gradebooks` installs LibreOffice, and `npm run test:ci` installs halab and starts labs.
+      installing('gradebooks', 'e2e/gradebooks/*.test.ts'),
+      installing('ci', 'e2e/ci/grading.test.ts'),
       // These tests install halab with npm. Those that have to build the site again take longer, and are started by
       // `npm run test:install`.
       installing('package', 'e2e/package/tarball.test.ts'),
       installing('install', 'e2e/package/{git,upgrade}.test.ts'),
+      // Twenty submissions, each on a lab of its own. `npm run test:grade` starts them.
+      { test: { name: 'grade', include: ['e2e/grade/*.test.ts'], testTimeout: 2_400_000 } },
       {
         // These tests are started by e2e/kind/run.ts, which provides a container engine and the node image.
         test: {

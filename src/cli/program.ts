@@ -14,12 +14,14 @@ import {
   wordsOf,
 } from './add-command.ts'
 import { portNumber, positiveNumber, seconds, wholeNumber } from './arguments.ts'
+import { addCiCommands } from './ci/program.ts'
 import { addClassCommands } from './class-program.ts'
 import { courseOption, type ForCourse } from './course-option.ts'
 import { demandCheckout } from './demand-checkout.ts'
 import { EVIDENCE_KINDS } from './evidence-kinds.ts'
 import { EXIT } from './exit.ts'
 import { reportFailure } from './failure.ts'
+import { addGradeCommand } from './grade/program.ts'
 import {
   EXEC_HELP,
   EXIT_HELP,
@@ -35,6 +37,7 @@ import {
 import type { Io } from './io.ts'
 import { addNewCommands } from './new-program.ts'
 import { addSendCommands } from './send/program.ts'
+import { addResultsCommands } from './results/program.ts'
 import { stopSignals } from './stop-signals.ts'
 
 /** Runs one command line; resolves with its exit status. Throws HalabError. */
@@ -95,9 +98,12 @@ function createProgram(argv: readonly string[], io: Io, end: End): Command {
   addLabCommands(command, io, end, withRun)
   addTaskCommands(command, io, withRun)
   addClassCommands(command, io, end)
+  addGradeCommand(command, io, end)
   addNewCommands(command, io, end)
   addSendCommands(command, io, end)
+  addResultsCommands(command, io, end)
   addMachineCommands(command, io, end)
+  addCiCommands(command, io, end)
   return program
 }
 

@@ -1,0 +1,57 @@
+/** Judges a submitted recording. It needs no lab, and its result is self-reported. */
+import { gunzipSync } from 'node:zlib'
+import { duration } from '../duration.ts'
+import { HalabError } from '../errors.ts'
+import type { LoadedLab } from '../grading/labs/loaded-lab.ts'
+import { replay } from '../grading/replay.ts'
+import { parseRecording } from '../recording/index.ts'
+import { textOf } from '../text-file.ts'
+import type { SubmittedFile } from './files.ts'
+import { GRADE_LIMITS } from './limits.ts'
+import type { Outcome } from './outcome.ts'
+
+/** Throws `bad-recording`, `too-big`, `other-lab`, `timeout`, and the signal's reason. */
+export async function judgeRecording(
+  file: SubmittedFile,
+  lab: LoadedLab,
+  { timeoutMs, signal }: { readonly timeoutMs: number; readonly signal: AbortSignal },
+): Promise<Outcome> {
+  const { head, lines } = parseRecording(textOf(unpacked(file)))
+  const { id } = lab.spec
+  if (head.lab !== id)
+    throw new HalabError('other-lab', `${file.path} is a run of ${head.lab.slice(0, 60)}.`, {
+      hint: `Submit a recording of ${id}.`,
+    })
+  const limit = AbortSignal.timeout(timeoutMs)
+  const replayed = replay(lab, head, lines, AbortSignal.any([signal, limit]))
+  const { verdicts, taken } = await replayed.catch((cause: unknown) => {
+    if (!limit.aborted) throw cause
+    throw new HalabError(
+      'timeout',
+      `${file.path} was not judged after ${duration(timeoutMs, 0)}.`,
+      {
+        hint: 'Grade it again with a longer --timeout.',
+      },
+    )
+  })
+  const message = `These tasks need a running lab, so their verdicts are the recorded ones: ${taken.join(', ')}.`
+  return {
+    verdicts,
+    selfReported: true,
+    notes: taken.length > 0 ? [{ code: 'recorded-verdicts', message }] : [],
+    run: { name: head.name.slice(0, 60), seed: Number.isInteger(head.seed) ? head.seed : 0 },
+  }
+}
+
+function unpacked({ path, content }: SubmittedFile): Buffer {
+  if (content[0] !== 0x1f || content[1] !== 0x8b) return content
+  try {
+    return gunzipSync(content, { maxOutputLength: GRADE_LIMITS.recordingBytes })
+  } catch (cause) {
+    const hint = 'Submit the file that `halab record NAME --out run.jsonl.gz` writes.'
+    const mib = GRADE_LIMITS.recordingBytes / 2 ** 20
+    throw cause instanceof RangeError
+      ? new HalabError('too-big', `${path} has more than ${mib} MiB when unpacked.`, { hint })
+      : new HalabError('bad-recording', `${path} cannot be unpacked.`, { hint, cause })
+  }
+}
