@@ -181,8 +181,10 @@ export interface ClassState extends ClassTime {
   /** The address to join, with the code in its fragment. */
   readonly joinUrl: string
   readonly openedAt: string
-  /** When names, answers and recorded runs of the class are deleted. */
-  readonly forgetAt: string
+  /** When names, answers and recorded runs of the class are deleted; null if no day has been chosen. */
+  readonly forgetAt: string | null
+  /** Set for a course of a learning platform. People come in from there, so `code` does not work. */
+  readonly isLms?: true
   /** How many learners may join. */
   readonly seatLimit: number
   /** If set, only people who have joined before can come in. */
@@ -205,7 +207,8 @@ export interface ClassListing extends ClassTime {
   readonly id: string
   readonly title: string
   readonly openedAt: string
-  readonly forgetAt: string
+  readonly forgetAt: string | null
+  readonly isLms?: true
   readonly learners: number
 }
 
@@ -237,7 +240,8 @@ export interface ClassChange {
   readonly isLocked?: boolean
   readonly lesson?: string | null
   readonly lessons?: readonly string[]
-  readonly forgetAt?: string
+  /** Only a course of a learning platform can have none. */
+  readonly forgetAt?: string | null
 }
 
 export interface ClassFaultRequest {
@@ -325,7 +329,7 @@ export interface ClassFile {
     readonly openedAt: string
     readonly endsAt: string | null
     readonly closedAt: string | null
-    readonly forgetAt: string
+    readonly forgetAt: string | null
     readonly seatLimit: number
     readonly lesson: string | null
     readonly lessons: readonly string[]

@@ -16,8 +16,10 @@ export interface ClassBook {
   /** All classes whose data has not been deleted, newest first. */
   list(): readonly ClassRecord[]
   find(classId: string): ClassRecord | undefined
-  /** The class that is open. There is at most one. */
+  /** The open class that learners join with a code. There is at most one. */
   openClass(): ClassRecord | undefined
+  /** That class, and the open classes of learning platforms. */
+  openClasses(): readonly ClassRecord[]
   /** The class to which the person belongs. For the owner, it is the one that is open, or was opened last. */
   classFor(person: Person): ClassRecord | undefined
   save(record: ClassRecord): void
@@ -88,14 +90,18 @@ export function createClassBook(store: Store, warn: (error: unknown) => void): C
       return classes.get(classId)
     },
     openClass() {
+      return this.openClasses().find(({ isLms }) => !isLms)
+    },
+    openClasses() {
       load()
-      return newestFirst().find(({ closedAt }) => closedAt === null)
+      return newestFirst().filter(({ closedAt }) => closedAt === null)
     },
     classFor({ classId }) {
       load()
       if (classId !== null) return classes.get(classId)
       // An older class is open again if somebody gave it more time.
-      return this.openClass() ?? newestFirst()[0]
+      // A platform opens classes by itself, so a command that names none must not suddenly mean one of those.
+      return this.openClass() ?? newestFirst().find(({ isLms }) => !isLms) ?? newestFirst()[0]
     },
     save(record) {
       load()
@@ -162,6 +168,8 @@ export function createClassBook(store: Store, warn: (error: unknown) => void): C
           deletePeople(database, ids)
           for (const table of ['roster', 'class_log', 'lab_orders', 'outbox', 'destinations'])
             database.prepare(`DELETE FROM ${table} WHERE class = ?`).run(classId)
+          for (const table of ['lti_courses', 'lti_links'])
+            database.prepare(`DELETE FROM ${table} WHERE class = ?`).run(classId)
           database.prepare('DELETE FROM classes WHERE id = ?').run(classId)
         }),
       )
@@ -209,7 +217,7 @@ function replace(database: DatabaseSync, table: string, row: ReturnType<typeof c
 }
 
 function deletePeople(database: DatabaseSync, ids: readonly string[]): void {
-  for (const table of [...PROGRESS_TABLES, 'sessions', 'lab_owners', 'outbox']) {
+  for (const table of [...PROGRESS_TABLES, 'sessions', 'lab_owners', 'outbox', 'lti_people']) {
     const remove = database.prepare(`DELETE FROM ${table} WHERE person = ?`)
     for (const id of ids) remove.run(id)
   }

@@ -75,14 +75,17 @@ export function createClassroom(book: ClassBook, consents: Consents, now: () => 
     },
     change(record, change, by) {
       const { seats, ...fields } = change
+      if (fields.forgetAt === null && !record.isLms)
+        throw new HalabError('bad-input', 'This class needs a day on which its data is deleted')
       // The day of deletion moves with the end, unless the instructor has chosen it.
-      const follows = record.forgetAt === daysAfter(record.endsAt ?? record.openedAt)
+      const follows =
+        !record.isLms && record.forgetAt === daysAfter(record.endsAt ?? record.openedAt)
       const forgetAt = follows && fields.endsAt ? daysAfter(fields.endsAt) : record.forgetAt
       // More time opens a closed class again.
       const isReopened = fields.endsAt !== undefined && record.closedAt !== null
-      if (isReopened) refuseSecond()
+      if (isReopened && !record.isLms) refuseSecond()
       // Without an end, a class is closed a day after it was opened. That day may be over.
-      const inADay = inMinutes(CLASS_LIMITS.openHours * 60)
+      const inADay = record.isLms ? null : inMinutes(CLASS_LIMITS.openHours * 60)
       book.save({
         ...{ ...record, forgetAt, ...fields },
         ...(seats !== undefined && { seatLimit: seats }),

@@ -50,7 +50,7 @@ export const CHANGE = z.strictObject({
   isLocked: z.boolean().optional(),
   lesson: LESSON.nullable().optional(),
   lessons: lessons.optional(),
-  forgetAt: forgetAt.optional(),
+  forgetAt: forgetAt.nullable().optional(),
 })
 export const CLASS_FAULT = FAULT.extend({ seats: z.array(SEAT).min(1).max(1_000).optional() })
 export const LABS = z.strictObject({

@@ -30,7 +30,7 @@ export interface Joining {
 
 export function createJoining(book: ClassBook, now: () => Date): Joining {
   const openClass = (): ClassRecord | undefined =>
-    book.list().find(({ closedAt, endsAt }) => !closedAt && !isOver(endsAt, now().getTime()))
+    book.openClasses().find(({ isLms, endsAt }) => !isLms && !isOver(endsAt, now().getTime()))
 
   const withNewCode = (
     member: Member,

@@ -10,7 +10,10 @@ export interface ClassRecord {
   readonly openedAt: string
   readonly endsAt: string | null
   readonly closedAt: string | null
-  readonly forgetAt: string
+  /** Null if no day has been chosen, which only a class of a learning platform begins with. */
+  readonly forgetAt: string | null
+  /** Set for a course of a learning platform. People come in from there, and not with the code. */
+  readonly isLms?: true
   readonly seatLimit: number
   readonly isLocked: boolean
   readonly lesson: string | null

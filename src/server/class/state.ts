@@ -52,6 +52,7 @@ export function classState(sources: ClassSources, record: ClassRecord, viewer: P
   const { lesson, lessons, message } = record
   return {
     ...{ id, title, openedAt, endsAt, closedAt, forgetAt, seatLimit, isLocked, lesson, lessons },
+    ...(record.isLms && { isLms: true }),
     code: showCode(record.code),
     joinUrl: `${joinPage}#${showCode(record.code)}`,
     message: isOver(message?.until ?? null, sources.now()) ? null : message,

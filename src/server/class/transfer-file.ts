@@ -50,7 +50,7 @@ const FILE: z.ZodType<ClassFile> = z.strictObject({
     openedAt: time,
     endsAt: time.nullable(),
     closedAt: time.nullable(),
-    forgetAt: time,
+    forgetAt: time.nullable(),
     seatLimit: z.int().min(1).max(CLASS_LIMITS.maxSeats),
     lesson: LESSON.nullable(),
     lessons: z.array(LESSON).max(CLASS_LIMITS.lessons),

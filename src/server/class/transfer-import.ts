@@ -61,7 +61,7 @@ function refuseConflicts(book: ClassBook, file: ClassFile, nowMs: number): void 
     throw new HalabError('class-exists', `The class “${same.title}” is already on this server`, {
       hint: 'Continue with it, or delete its data first, and import the file again.',
     })
-  if (isOver(forgetAt, nowMs))
+  if (forgetAt !== null && isOver(forgetAt, nowMs))
     throw new HalabError(
       'class-expired',
       `The data of the class “${title}” had to be deleted on ${forgetAt.slice(0, 10)}`,

@@ -200,4 +200,49 @@ export const MIGRATIONS: readonly string[] = [
   UPDATE lab_results SET checked_score = score
   WHERE person NOT IN (SELECT id FROM people WHERE report IS NOT NULL);
   `,
+  `
+  CREATE TABLE lti_key (pem TEXT NOT NULL) STRICT;
+  CREATE TABLE lti_platforms (
+    id TEXT PRIMARY KEY,
+    platform TEXT NOT NULL
+  ) STRICT;
+  CREATE TABLE lti_invitations (
+    digest TEXT PRIMARY KEY,
+    expires_at TEXT NOT NULL,
+    private_network INTEGER NOT NULL
+  ) STRICT;
+  CREATE TABLE lti_courses (
+    class TEXT PRIMARY KEY,
+    issuer TEXT NOT NULL,
+    deployment TEXT NOT NULL,
+    context TEXT NOT NULL,
+    members_platform TEXT,
+    members_url TEXT,
+    sends_self_reported INTEGER NOT NULL DEFAULT 0,
+    UNIQUE (issuer, deployment, context)
+  ) STRICT;
+  CREATE TABLE lti_people (
+    person TEXT PRIMARY KEY,
+    class TEXT NOT NULL,
+    subject TEXT NOT NULL,
+    is_graded INTEGER NOT NULL,
+    UNIQUE (class, subject)
+  ) STRICT;
+  CREATE TABLE lti_links (
+    class TEXT NOT NULL,
+    platform TEXT NOT NULL,
+    link TEXT NOT NULL,
+    lab TEXT NOT NULL,
+    title TEXT NOT NULL,
+    points REAL NOT NULL,
+    service TEXT NOT NULL,
+    PRIMARY KEY (class, platform, link)
+  ) STRICT;
+
+  ALTER TABLE classes ADD COLUMN is_lms INTEGER NOT NULL DEFAULT 0;
+  ALTER TABLE classes RENAME COLUMN forget_at TO forget_at_6;
+  ALTER TABLE classes ADD COLUMN forget_at TEXT;
+  UPDATE classes SET forget_at = forget_at_6;
+  ALTER TABLE classes DROP COLUMN forget_at_6;
+  `,
 ]

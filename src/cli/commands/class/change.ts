@@ -115,7 +115,7 @@ export function closeClass(id: ClassId, io: Io): Promise<number> {
     io,
     (client) => client.post('/close'),
     ({ title, forgetAt }) =>
-      `The class “${oneLine(title)}” is closed, and its labs are paused. Nothing is deleted before ${day(forgetAt)}.
+      `The class “${oneLine(title)}” is closed, and its labs are paused. Nothing is deleted${forgetAt === null ? '' : ` before ${day(forgetAt)}`}.
 \`halab class extend MINUTES\` opens it again.`,
   )
 }

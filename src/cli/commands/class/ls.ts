@@ -13,7 +13,8 @@ export async function listClasses(io: Io): Promise<number> {
   else {
     const titles = ['TITLE', 'STATE', 'LEARNERS', 'DATA DELETED ON', 'ID']
     const rows = classes.map((each) => [
-      ...[oneLine(each.title), lasts(each), String(each.learners), day(each.forgetAt), each.id],
+      ...[oneLine(each.title), lasts(each), String(each.learners)],
+      ...[each.forgetAt === null ? 'no day set' : day(each.forgetAt), each.id],
     ])
     print(io, table([titles.map((title) => paint(io.stdout, 'bold', title)), ...rows]))
   }

@@ -79,7 +79,7 @@ function mustServe(wanted: string, served: string | undefined): void {
 }
 
 /** Names the option of this command. The server's own hint says how to separate the labs. */
-function explainSharing(error: unknown): never {
+export function explainSharing(error: unknown): never {
   if (!isHalabError(error) || error.code !== 'labs-share-user') throw error
   const anyway = 'If the learners know and trust each other, add --shared-user.'
   throw new HalabError(error.code, error.message, {

@@ -59,10 +59,11 @@ function heading(
   ]
   const [page = ''] = joinUrl.split('#')
   const way = isLocked ? 'Locked: only people who have joined before can come in' : `Join: ${page}`
-  return [
-    `${bold(oneLine(title))}: ${parts.join(', ')}`,
-    ...(closedAt === null ? [`${way}  ${isLocked ? '' : bold(code)}`.trimEnd()] : []),
-  ]
+  const entrance =
+    state.isLms && !isLocked
+      ? 'Learners come from their learning platform'
+      : `${way}  ${isLocked ? '' : bold(code)}`.trimEnd()
+  return [`${bold(oneLine(title))}: ${parts.join(', ')}`, ...(closedAt === null ? [entrance] : [])]
 }
 
 function row(seat: SeatTile, io: Io, nowMs: number): readonly string[] {

@@ -48,7 +48,7 @@ export function createEnds({ classes, runs, isHere, now, warn }: EndsOptions): E
     closeClasses() {
       for (const record of classes.list()) {
         const end = plannedEnd(record)
-        if (record.closedAt !== null || !isOver(end, now())) continue
+        if (record.closedAt !== null || end === null || !isOver(end, now())) continue
         classes.save({ ...record, closedAt: end })
         classes.log(record.id, { at: end, actor: 'halab', what: 'closed the class', about: null })
       }
@@ -83,8 +83,12 @@ interface Action {
 const PAUSE: Action = { path: '/v1/pause', body: { by: 'class' } }
 const RESUME: Action = { path: '/v1/resume', body: {} }
 
-/** When the class will be closed. A class without an end is closed after a day, because its instructor has forgotten it. */
-function plannedEnd({ openedAt, endsAt }: ClassRecord): string {
+/**
+ * When the class will be closed. A class without an end is closed after a day, because its instructor has forgotten it.
+ * A course of a learning platform lasts for months.
+ */
+function plannedEnd({ openedAt, endsAt, isLms }: ClassRecord): string | null {
+  if (isLms) return endsAt
   const lastMs = Date.parse(openedAt) + CLASS_LIMITS.openHours * 3_600_000
   return endsAt ?? new Date(lastMs).toISOString()
 }

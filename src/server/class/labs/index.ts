@@ -90,7 +90,7 @@ export function createClassLabs(options: ClassLabsOptions): ClassLabs {
   async function look(): Promise<void> {
     ends.closeClasses()
     const learners = classes.list().flatMap(({ id }) => classes.learners(id))
-    const isOpen = classes.openClass() !== undefined || learners.some(ends.hasTime)
+    const isOpen = classes.openClasses().length > 0 || learners.some(ends.hasTime)
     const isDone = isSettled || learners.length === 0
     if (!isOpen && isDone && supply.kept.length === 0) return
     const running = await runs.list()
@@ -100,7 +100,8 @@ export function createClassLabs(options: ClassLabsOptions): ClassLabs {
     for (const { id } of learners) activity.run(id, labs.current(id))
     await ends.pauseAndResume(labs.all)
     isSettled = !isOpen && !labs.all.some(({ run }) => run.state === 'ready' || isBooting(run))
-    if (!classes.openClass() && needs.waiting().length === 0) await supply.end(() => true)
+    if (classes.openClasses().length === 0 && needs.waiting().length === 0)
+      await supply.end(() => true)
     await supply.advance()
   }
 
@@ -119,7 +120,7 @@ export function createClassLabs(options: ClassLabsOptions): ClassLabs {
 
   return {
     stateOf(classId) {
-      const isOpen = classes.openClass()?.id === classId
+      const isOpen = classes.find(classId)?.closedAt === null
       const kept = isOpen ? supply.kept : []
       const ready = Object.groupBy(
         kept.filter(({ state }) => state === 'warm'),
@@ -164,13 +165,13 @@ export function createClassLabs(options: ClassLabsOptions): ClassLabs {
     requireTime: ends.requireTime,
     injectFault: faults.inject,
     async endLabsOf(classId) {
-      if (classes.openClass()?.id === classId) await supply.end(() => true)
+      // Labs that were started in advance belong to no class. Those that another class needs are started again.
+      if (classes.find(classId)?.closedAt === null) await supply.end(() => true)
       await endLabsOfPeople(classes.members(classId).map(({ id }) => id))
     },
     endLabsOfPerson: (person) => endLabsOfPeople([person]),
     get isBusy() {
-      const record = classes.openClass()
-      const hasLearners = record !== undefined && classes.learners(record.id).length > 0
+      const hasLearners = classes.openClasses().some(({ id }) => classes.learners(id).length > 0)
       return hasLearners || supply.kept.length > 0 || needs.waiting().length > 0
     },
     async [Symbol.asyncDispose]() {

@@ -1,6 +1,7 @@
-/** Computes which labs the open class needs right now, from everything that the server knows about it. */
+/** Computes which labs the open classes need right now, from everything that the server knows about them. */
 import type { CourseLesson } from '../../pool/course.ts'
 import type { ClassBook } from '../book.ts'
+import type { ClassRecord } from '../records.ts'
 import { demandsOf, type Demands } from './demands.ts'
 import type { LearnerLabs } from './learner-labs.ts'
 import type { Orders } from './orders.ts'
@@ -31,28 +32,40 @@ export function createNeeds(options: NeedsOptions): Needs {
 
   const waiting = () => queue.list().filter(({ person, lab }) => !running(person).includes(lab))
 
+  /** What a class needs besides the labs for which its learners are waiting. */
+  const demandsIn = (record: ClassRecord, queued: readonly Waiting[]): Demands => {
+    const own = queued.filter(({ person }) => classes.member(person)?.classId === record.id)
+    const learners = classes.learners(record.id)
+    const onServer = learners.filter(({ report }) => report === null)
+    const seats = Math.min(record.seatLimit, classes.rosterSize(record.id) ?? Infinity)
+    const ordered = orders.of(record.id)
+    const { firm, soft } = demandsOf({
+      waiting: own.map(({ lab }) => lab),
+      lessonLab: course.find(({ id }) => id === record.lesson)?.lab ?? null,
+      orders: ordered,
+      learners: onServer.map(({ id }) => ({
+        isHere: isHere(id),
+        served: new Set([...(passed.get(id) ?? []), ...running(id)]),
+      })),
+      expected: record.isLms ? onServer.length : seats - (learners.length - onServer.length),
+    })
+    // Learners of a platform's course come over weeks, so labs wait for absent ones only if an instructor orders that.
+    const waitsForAbsent = !record.isLms || ordered.some(({ count }) => count !== 0)
+    return { firm: firm.slice(own.length), soft: waitsForAbsent ? soft : [] }
+  }
+
   return {
     waiting,
     pass(known) {
       passed = known
     },
     demands() {
-      const queued = waiting().map(({ lab }) => lab)
-      const record = classes.openClass()
-      if (!record) return { firm: queued, soft: [] }
-      const learners = classes.learners(record.id)
-      const onServer = learners.filter(({ report }) => report === null)
-      const seats = Math.min(record.seatLimit, classes.rosterSize(record.id) ?? Infinity)
-      return demandsOf({
-        waiting: queued,
-        lessonLab: course.find(({ id }) => id === record.lesson)?.lab ?? null,
-        orders: orders.of(record.id),
-        learners: onServer.map(({ id }) => ({
-          isHere: isHere(id),
-          served: new Set([...(passed.get(id) ?? []), ...running(id)]),
-        })),
-        expected: seats - (learners.length - onServer.length),
-      })
+      const queued = waiting()
+      const each = classes.openClasses().map((record) => demandsIn(record, queued))
+      return {
+        firm: [...queued.map(({ lab }) => lab), ...each.flatMap(({ firm }) => firm)],
+        soft: each.flatMap(({ soft }) => soft),
+      }
     },
   }
 }
