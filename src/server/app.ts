@@ -6,7 +6,7 @@ import type { CoursePages } from '../course/index.ts'
 import { isHalabError } from '../errors.ts'
 import type { Headers } from './content-policy.ts'
 import type { ServerContext } from './context.ts'
-import { guard } from './guard.ts'
+import { guard, type RequestInfo } from './guard.ts'
 import { RUN } from './input.ts'
 import { lessonRoutes } from './lessons.ts'
 import { ALLOW, type Access } from './people/access.ts'
@@ -19,6 +19,8 @@ import { classLabRoutes } from './routes/class-labs.ts'
 import { installationRoutes } from './routes/installation.ts'
 import { joinRoutes } from './routes/join.ts'
 import { labRoutes } from './routes/labs.ts'
+import { ltiRoutes } from './routes/lti.ts'
+import { ltiPlatformRoutes } from './routes/lti-platforms.ts'
 import { ownSeatRoutes } from './routes/own-seat.ts'
 import { programRoutes } from './routes/programs.ts'
 import { progressRoutes } from './routes/progress.ts'
@@ -35,6 +37,8 @@ declare module 'fastify' {
      * recognises them by their route.
      */
     access?: Access
+    /** Set if pages of other sites may send this request. Its route must not rely on the session's cookie. */
+    isForOtherSites?: true
   }
 }
 
@@ -76,13 +80,13 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
   })
   app.addHook('onRequest', async (request, reply) => {
     reply.headers(headers)
-    const area = isOpen(request) ? 'open' : 'api'
-    if (area === 'api') reply.header('cache-control', 'no-store')
+    const area = areaOf(request)
+    if (area !== 'open') reply.header('cache-control', 'no-store')
     guard(
       { kind: 'request', method: request.method, area, headers: request.headers },
       context.addresses,
     )
-    if (area === 'open') return
+    if (area !== 'api') return
     // A path without a route is answered with 404, but only to those who have a session.
     const access = request.is404 ? 'anyone' : request.routeOptions.config.access
     const run = access?.startsWith('lab-') ? param(request, 'name', RUN) : undefined
@@ -119,6 +123,8 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
     joinRoutes(app, context)
     seatRoutes(app, context)
     programRoutes(app)
+    ltiPlatformRoutes(app, context)
+    await ltiRoutes(app, context)
   }
   classRoutes(app, context)
   classDataRoutes(app, context)
@@ -132,6 +138,12 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
   // Requests are answered only from now on. Before `ready`, the routes have no hooks, and therefore no guard.
   if (receive) answerBy(receive)
   return app
+}
+
+function areaOf(request: FastifyRequest): RequestInfo['area'] {
+  if (isOpen(request)) return 'open'
+  const { access, isForOtherSites } = request.routeOptions.config
+  return isForOtherSites && access === 'everyone' ? 'other-sites' : 'api'
 }
 
 /**

@@ -1,6 +1,7 @@
 /** Everything that the routes share. */
 import type { IncomingMessage } from 'node:http'
 import type { Address } from './guard.ts'
+import type { Lti } from './lti/index.ts'
 import type { Metrics } from './metrics.ts'
 import type { Outbox } from './outbox/index.ts'
 import type { OwnSeat } from './own-seat.ts'
@@ -31,6 +32,7 @@ export interface ServerContext extends ClassParts {
   /** Set on a learner's own machine that has joined a class (`halab join`). */
   readonly ownSeat: OwnSeat | undefined
   readonly visitors: Visitors
+  readonly lti: Lti
   readonly pool: Pool
   readonly sockets: Sockets
   readonly metrics: Metrics

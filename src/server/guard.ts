@@ -11,8 +11,11 @@ import { HalabError } from '../errors.ts'
 export interface RequestInfo {
   readonly kind: 'request' | 'upgrade'
   readonly method: string
-  /** `open`: lessons, which are public. `api`: everything else. */
-  readonly area: 'open' | 'api'
+  /**
+   * `open`: lessons, which are public. `other-sites`: routes to which learning platforms send browsers; they use no
+   * session, and check signatures and secrets instead. `api`: everything else.
+   */
+  readonly area: 'open' | 'other-sites' | 'api'
   readonly headers: IncomingHttpHeaders
 }
 
@@ -37,6 +40,7 @@ export function guard(visit: RequestInfo, addresses: readonly Address[]): void {
       hint: hostHint(addresses[0]?.origin ?? 'the printed address'),
     })
   }
+  if (area === 'other-sites') return
   const changes = kind === 'upgrade' || !SAFE_METHODS.has(method)
   const { origin } = headers
   if (origin === undefined ? changes : origin !== here.origin) {

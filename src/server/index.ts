@@ -14,6 +14,7 @@ import type { ServerContext } from './context.ts'
 import { pagesOf } from './lessons.ts'
 import { SERVER_LIMITS } from './limits.ts'
 import { listen } from './listen.ts'
+import { createLti } from './lti/index.ts'
 import { createMetrics } from './metrics.ts'
 import { createOutbox } from './outbox/index.ts'
 import { ownCourse } from './own-course.ts'
@@ -107,7 +108,7 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
     options.publicOrigin ?? process.env['HALAB_PUBLIC_ORIGIN'],
   )
   const closing = new AbortController()
-  const hasClass = () => classParts.classes.openClass() !== undefined
+  const hasClass = () => classParts.classes.openClasses().length > 0
   const source = options.ownSeat?.programs
   const runs =
     options.runs ??
@@ -186,6 +187,9 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
   })
   const labs = withOwnMachines({ runs, labOwners }, classParts.ownMachines)
   const hasOwnSeat = options.ownSeat !== undefined
+  const logOut = (person: string) => {
+    for (const session of sessions.endAllOf(person)) sockets.endSession(session)
+  }
   const context: ServerContext = {
     ...classParts,
     ...labs,
@@ -201,6 +205,7 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
     progressOf,
     outbox,
     pool,
+    lti: createLti({ ...classParts, root, origin, store, course, outbox, now, logOut }),
     sockets,
     metrics,
     closing: closing.signal,

@@ -6,6 +6,10 @@ const STATUS: Readonly<Record<string, number>> = {
   'no-session': 401,
   'bad-token': 401,
   'bad-ticket': 401,
+  'bad-state': 401,
+  'bad-id-token': 401,
+  'bad-invitation': 401,
+  'other-browser': 401,
   'bad-host': 403,
   'bad-origin': 403,
   'cross-site': 403,
@@ -48,7 +52,10 @@ export function answerErrors(app: FastifyInstance): void {
   })
 }
 
-function refusal(error: Error & { statusCode?: number; code?: string }): [number, ErrorBody] {
+/** The status and the body with which an error is answered. */
+export function refusal(
+  error: Error & { statusCode?: number; code?: string },
+): [number, ErrorBody] {
   if (isHalabError(error)) return [statusOf(error.code), errorBody(error)]
   const status = error.statusCode ?? 500
   if (status >= 500) {

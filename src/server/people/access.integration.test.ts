@@ -41,10 +41,16 @@ test('every route and every WebSocket has a rule, except the files of the lesson
   const open = [...rules].filter(([, access]) => access === 'everyone').map(([route]) => route)
   expect(open.sort()).toEqual([
     'GET /api/join',
+    'GET /lti/jwks',
+    'GET /lti/login',
+    'GET /lti/register',
     'HEAD /api/join',
     'POST /api/join',
     'POST /api/join/return',
     'POST /api/session',
+    'POST /lti/launch',
+    'POST /lti/login',
+    'POST /lti/pick',
   ])
 })
 

@@ -1,0 +1,105 @@
+/** Decides which grades a platform has to get, and puts them into the outbox. `send-grade.ts` delivers them. */
+import type { DatabaseSync } from 'node:sqlite'
+import type { NewItem, Outbox } from '../outbox/index.ts'
+import { latestPayload } from '../outbox/items.ts'
+import type { GradeService } from './claims.ts'
+import { LTI_LIMITS } from './limits.ts'
+
+export const GRADE_KIND = 'lti'
+
+/** The payload of an item in the outbox. Its destination is the platform's id. */
+export interface Grade {
+  readonly service: GradeService
+  /** The platform's id of the learner. */
+  readonly subject: string
+  readonly lab: string
+  readonly title: string
+  readonly score: number
+  readonly points: number
+  /** The best score that this server has graded. If `score` is higher, it is self-reported. */
+  readonly checked: number
+  /** When the score rose, but at least a second after the grade before it. */
+  readonly timestamp: string
+}
+
+export const isSelfReported = ({ score, checked }: Pick<Grade, 'score' | 'checked'>): boolean =>
+  score > checked
+
+export const gradeWords = (grade: Grade): string =>
+  `${grade.score} of ${grade.points} points${isSelfReported(grade) ? ' (self-reported)' : ''}`
+
+/** Each link of a class with each of its learners. Points come from the link, because an imported file can change `max`. */
+const STANDINGS = `
+  SELECT platform, service, lti_links.lab, title, points, lti_people.person, subject,
+    sends_self_reported AS sendsReported,
+    MIN(COALESCE(checked_score, 0), points) AS checked,
+    IIF(score > checked_score AND max > 0, ROUND(MIN(score / max, 1) * points, 2), 0) AS reported
+  FROM lti_links JOIN lti_courses USING (class) JOIN lti_people USING (class)
+  LEFT JOIN lab_results ON lab_results.person = lti_people.person AND lab_results.lab = lti_links.lab
+  WHERE class = :classId AND is_graded AND (:person IS NULL OR lti_people.person = :person)`
+
+interface Standing extends Pick<Grade, 'subject' | 'lab' | 'title' | 'points' | 'checked'> {
+  readonly platform: string
+  readonly person: string
+  /** A `GradeService` as JSON. */
+  readonly service: string
+  readonly sendsReported: 0 | 1
+  readonly reported: number
+}
+
+interface Learners {
+  readonly classId: string
+  /** Null for all learners of the class. */
+  readonly person: string | null
+}
+
+/** Queues the grades of these learners that the platform does not have yet. */
+export type UpdateGrades = (learners: Learners) => void
+
+/** Queues a grade whenever a score rises. The returned function is for new links, new learners and changed settings. */
+export function followScores(outbox: Outbox, now: () => number): UpdateGrades {
+  outbox.onResult(({ type, classId, person, at }, database) =>
+    type === 'score' && classId !== null ? dueGrades(database, { classId, person }, at) : [],
+  )
+  return (learners) => {
+    const at = new Date(now()).toISOString()
+    outbox.queue((database) => dueGrades(database, learners, at))
+  }
+}
+
+function dueGrades(database: DatabaseSync, learners: Learners, at: string): readonly NewItem[] {
+  // Columns are named like the fields of this type, and STRICT tables guarantee their types.
+  const standings = database.prepare(STANDINGS).all({ ...learners }) as unknown as Standing[]
+  return standings.flatMap((standing) => {
+    const { platform, person, lab } = standing
+    const service = JSON.parse(standing.service) as GradeService
+    const column = service.lineitem ?? `${service.lineitems} ${lab}`
+    const address = { kind: GRADE_KIND, destination: platform, key: `${person} ${column}` }
+    const last = latestPayload(database, address) as Grade | undefined
+    const grade = nextGrade({ ...standing, service }, last, at)
+    if (!grade) return []
+    const label = `${lab}: ${gradeWords(grade)}`
+    return [{ ...address, classId: learners.classId, person, label, payload: grade }]
+  })
+}
+
+/**
+ * The grade that replaces `last`; undefined if that is still right. A grade falls only when the instructor stops
+ * counting self-reported results. A learner who resets their progress keeps it.
+ */
+function nextGrade(
+  standing: Omit<Standing, 'service'> & Pick<Grade, 'service'>,
+  last: Grade | undefined,
+  at: string,
+): Grade | undefined {
+  const { service, subject, lab, title, points, sendsReported, reported } = standing
+  // A teacher may have given the link another lab.
+  const before = last?.lab === lab ? last : { score: 0, checked: 0 }
+  const checked = Math.max(standing.checked, before.checked)
+  const score = sendsReported ? Math.max(checked, reported, before.score) : checked
+  if (score === before.score && isSelfReported({ score, checked }) === isSelfReported(before))
+    return undefined
+  const earliestMs = last ? Date.parse(last.timestamp) + LTI_LIMITS.scoreGapMs : 0
+  const timestamp = new Date(Math.max(Date.parse(at), earliestMs)).toISOString()
+  return { service, subject, lab, title, score, points, checked, timestamp }
+}
