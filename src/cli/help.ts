@@ -91,6 +91,7 @@ Examples:
   halab serve --course my-course             open it in a browser`
 
 const AUTHORS = 'For authors of labs and lessons:'
+const PLATFORMS = 'Learning platforms:'
 const CLASS_TIME = 'During the class:'
 const CLASS_DATA = 'People and results:'
 
@@ -104,6 +105,7 @@ export const GROUPS: Readonly<Record<string, string>> = {
   ...{ 'class lock': CLASS_TIME, 'class unlock': CLASS_TIME, 'class invite': CLASS_TIME },
   ...{ 'class roster': CLASS_DATA, 'class export': CLASS_DATA, 'class import': CLASS_DATA },
   ...{ 'class forget': CLASS_DATA, 'class labs start': 'Labs:' },
+  ...{ lti: 'The course:', 'lti add': PLATFORMS, 'lti list': PLATFORMS, 'lti remove': PLATFORMS },
   ...{ runs: 'Recorded runs:', record: 'Recorded runs:' },
   ...{ doctor: 'This machine:', toolchain: 'This machine:' },
   ...{ new: AUTHORS, 'new lab': 'Commands:' },
@@ -127,6 +129,7 @@ export const ARGUMENTS: Readonly<Record<string, string>> = {
   stages:
     'prettier, astro, eslint, tsc, imports, knip, unit, integration, browser, lessons, gate; by default all',
   sets: 'coredns, metrics-server, knative, helm, kind',
+  'lti remove id': 'id of a platform; `halab lti list` shows it',
   node: 'a node, such as cp-1, w-1, lb-1 or workstation',
   argv: 'the command and its arguments, after --',
   task: 'id of a task; `halab check NAME` lists them',

@@ -15,6 +15,7 @@ import {
 } from './add-command.ts'
 import { portNumber, positiveNumber, seconds, wholeNumber } from './arguments.ts'
 import { addClassCommands } from './class-program.ts'
+import { addLtiCommands } from './commands/lti/program.ts'
 import { courseOption, type ForCourse } from './course-option.ts'
 import { demandCheckout } from './demand-checkout.ts'
 import { EVIDENCE_KINDS } from './evidence-kinds.ts'
@@ -94,6 +95,7 @@ function createProgram(argv: readonly string[], io: Io, end: End): Command {
   addLabCommands(command, io, end, withRun)
   addTaskCommands(command, io, withRun)
   addClassCommands(command, io, end)
+  addLtiCommands(command, io, end)
   addNewCommands(command, io, end)
   addMachineCommands(command, io, end)
   return program

@@ -1,0 +1,47 @@
+/** The commands below `halab lti`: their arguments and options. A command's code is loaded when it runs. */
+import { Argument } from 'commander'
+import { PLATFORM_KINDS, type PlatformKind } from '../../../wire/lti-api.ts'
+import { type AddCommand, adderTo, type End, HELP_COMMAND } from '../../add-command.ts'
+import type { Io } from '../../io.ts'
+import type { AddOptions } from './platforms.ts'
+
+const ADD_HELP = `
+Without --client-id, this shows the values to enter in the platform, which then gives you that id.
+A platform with the same issuer and client id is replaced. docs/lti.md explains each platform.
+Examples:
+  halab lti add --dynamic        print a link with which Moodle registers itself
+  halab lti add canvas           show the values to enter in Canvas
+  halab lti add canvas https://school.instructure.com --client-id 10000000000042`
+
+export function addLtiCommands(command: AddCommand, io: Io, end: End): void {
+  const load = () => import('./platforms.ts')
+  const add = adderTo(
+    command('lti', 'connect learning platforms such as Moodle and Canvas').helpCommand(
+      ...HELP_COMMAND,
+    ),
+  )
+  add('add', 'register a platform, or show the values to enter there')
+    .addArgument(new Argument('[kind]', 'what the platform is').choices(PLATFORM_KINDS))
+    .addArgument(new Argument('[url]', 'address at which people open the platform'))
+    .option('--dynamic', 'print a link with which the platform registers itself')
+    .option('--client-id <id>', 'the id that the platform has given to halab')
+    .option('--deployment <id...>', 'the only deployments; by default each that a teacher opens')
+    .option('--issuer <issuer>', 'the platform’s issuer, if it is not the usual one')
+    .option('--auth-url <url>', 'its address for logins')
+    .option('--token-url <url>', 'its address for access tokens')
+    .option('--jwks-url <url>', 'its address for public keys')
+    .option('--private-network', 'allow requests to private addresses, such as a campus network')
+    .option('--shared-user', 'even if the labs of all learners would run under the same user')
+    .addHelpText('after', ADD_HELP)
+    .action(async (kind: PlatformKind | undefined, url: string | undefined, rest: AddOptions) => {
+      end(await (await load()).addPlatform({ ...rest, kind, url }, io))
+    })
+  add('list', 'list the registered platforms').action(async () => {
+    end(await (await load()).listPlatforms(io))
+  })
+  add('remove <id>', 'remove a platform; the classes of its courses stay').action(
+    async (id: string) => {
+      end(await (await load()).removePlatform(id, io))
+    },
+  )
+}
