@@ -32,7 +32,7 @@ export function classHead(desk: Desk): ClassHead {
   const lead = button('Lesson', 'btn', () => openLessonDialog(desk))
   const projector = el(
     'a',
-    { class: 'btn', href: '/class/#projector', target: '_blank' },
+    { class: 'btn', href: `/class/${location.search}#projector`, target: '_blank' },
     'Projector',
   )
   const another = el('a', { class: 'btn primary', href: '/class/' }, 'Open another class')
@@ -54,7 +54,7 @@ export function classHead(desk: Desk): ClassHead {
       title.title = state.title
       setText(lesson, lessonTitle(desk.course, state.lesson) || 'No lesson yet')
       setText(code, isLocked ? 'Locked' : state.code)
-      code.hidden = !isOpen
+      code.hidden = !isOpen || (state.isLms === true && !isLocked)
       const left = timeLeft(state, Date.now())
       setText(time, left && endsAt ? `${left.words} (${clockWords(endsAt)})` : 'no end set')
       time.hidden = !isOpen

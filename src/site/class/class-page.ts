@@ -58,7 +58,7 @@ class ClassPage extends HTMLElement {
     const signal = this.#begin()
     try {
       const classes = await get<readonly ClassListing[]>('/classes')
-      const open = classes.find(({ closedAt }) => closedAt === null)
+      const open = classes.find(({ closedAt, isLms }) => closedAt === null && !isLms)
       if (signal.aborted) return
       if (open) return this.#showClass(person, open.id)
       update({ classTitle: classes[0]?.title ?? null })

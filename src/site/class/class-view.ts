@@ -2,6 +2,7 @@
 import type { ClassState } from '../../wire/class-api.ts'
 import { counted } from '../../words.ts'
 import { el, setText } from '../elements/dom.ts'
+import { coursePanel } from '../lti/course-panel.ts'
 import { classHead } from './class-head.ts'
 import { commonReasons } from './common-reasons.ts'
 import type { Desk } from './desk.ts'
@@ -29,6 +30,7 @@ export function classView(desk: Desk): ClassView {
   const reasons = commonReasons(change)
   const filters = seatFilters(change)
   const grid = seatGrid(desk)
+  const course = desk.state().isLms ? coursePanel(desk) : undefined
 
   const render = (state: ClassState) => {
     filter = currentFilter(filter, state)
@@ -37,9 +39,13 @@ export function classView(desk: Desk): ClassView {
     setText(notice, noticeWords(state, desk.person).join(' '))
     help.show(state.seats)
     help.element.hidden = state.closedAt !== null
+    course?.show(state)
     reasons.show(state.reasons, filter)
     filters.show(state.seats, filter)
-    const waiting = `No learner has joined yet. Learners join at ${state.joinUrl.split('#')[0] ?? ''} with the code ${state.code}.`
+    const way = state.isLms
+      ? 'by opening a lab in their course'
+      : `at ${state.joinUrl.split('#')[0] ?? ''} with the code ${state.code}`
+    const waiting = `No learner has joined yet. Learners join ${way}.`
     const none = `None of the ${counted(state.seats.length, 'learner')} matches.`
     grid.show(shown, state.seats.length === 0 ? waiting : none)
   }
@@ -52,6 +58,7 @@ export function classView(desk: Desk): ClassView {
       el('div', { class: 'class-now' }, help.element, reasons.element),
       filters.element,
       grid.element,
+      course?.element,
     ),
     show: render,
   }

@@ -14,7 +14,7 @@ export function openCloseDialog(desk: Desk) {
         {},
         el('li', {}, 'All running labs are paused.'),
         el('li', {}, 'New learners cannot join any more.'),
-        el('li', {}, `Nothing is deleted before ${day(forgetAt)}.`),
+        el('li', {}, `Nothing is deleted${forgetAt === null ? '' : ` before ${day(forgetAt)}`}.`),
         el(
           'li',
           {},

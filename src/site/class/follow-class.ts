@@ -15,6 +15,9 @@ interface ClassListener {
 /** The state changes whenever somebody passes a task, types after a pause or leaves, so a class is rarely silent. */
 const SILENCE_MS = 30_000
 
+/** How often a page asks for an open class that its socket does not report. */
+const ASK_MS = 3_000
+
 /** Errors after which asking again is pointless. Others mean that the server cannot be reached, or is restarting. */
 const FINAL: ReadonlySet<string> = new Set(['no-class', 'no-session', 'forbidden'])
 
@@ -23,11 +26,19 @@ export function followClass(id: string | null, listener: ClassListener, signal: 
   const over = new AbortController()
   signal.addEventListener('abort', () => over.abort())
   const query = id === null ? '' : `?class=${encodeURIComponent(id)}`
+  /** Id of the class that the socket reports. */
+  let fed: string | undefined
+  let again: ReturnType<typeof setTimeout> | undefined
+  over.signal.addEventListener('abort', () => clearTimeout(again))
   /** Browsers do not say why a socket was refused or closed. This request does. */
   const ask = async () => {
     try {
       const state = await get<ClassState>(`/class${query}`)
-      if (!over.signal.aborted) listener.state(state)
+      if (over.signal.aborted) return
+      listener.state(state)
+      clearTimeout(again)
+      // A course of a learning platform is open beside the class of the owner's socket.
+      if (state.isLms && id !== null && id !== fed) again = setTimeout(() => void ask(), ASK_MS)
     } catch (error) {
       const body = errorBody(error)
       if (over.signal.aborted || !FINAL.has(body.code)) return
@@ -39,12 +50,13 @@ export function followClass(id: string | null, listener: ClassListener, signal: 
   const feed = {
     silenceMs: SILENCE_MS,
     state: (state: ClassState) => {
+      fed = state.id
       // The socket is that of the open class. The owner may look at an older one.
       if (id === null || state.id === id) listener.state(state)
     },
     live: (isLive: boolean) => {
       listener.link(isLive ? 'open' : 'lost')
-      if (!isLive) void ask()
+      if (!isLive || again !== undefined) void ask()
     },
   }
   void followState<ClassState>('/ws/class', feed, over.signal)

@@ -11,9 +11,7 @@ type Noticed = Pick<
 export function noticeWords(state: Noticed, { role }: PersonSummary): readonly string[] {
   const { closedAt, forgetAt, joinUrl, labs, seats, seatLimit, message } = state
   if (closedAt !== null)
-    return [
-      `The class is closed, and its labs are paused. Its data is deleted on ${day(forgetAt)}.`,
-    ]
+    return [`The class is closed, and its labs are paused. ${deletionWords(forgetAt)}`]
   return [
     isOnlyHere(joinUrl) &&
       role === 'owner' &&
@@ -23,6 +21,11 @@ export function noticeWords(state: Noticed, { role }: PersonSummary): readonly s
     message && `Everyone sees: “${message.text}”`,
   ].filter((words): words is string => Boolean(words))
 }
+
+export const deletionWords = (forgetAt: string | null): string =>
+  forgetAt === null
+    ? 'Its data is kept until an instructor sets a day in the class settings.'
+    : `Its data is deleted on ${day(forgetAt)}.`
 
 function labsWords({ starting, waiting, trouble }: ClassLabs): string {
   const words = [

@@ -10,6 +10,7 @@ import type { CourseOutline } from '../progress/outline.ts'
 import { day } from '../progress/words.ts'
 import { choice, field, timeInput, timeOf } from './fields.ts'
 import { lessonChoice } from './lesson-choice.ts'
+import { deletionWords } from './notice-words.ts'
 import { seatsInput, titleInput } from './opening-fields.ts'
 
 export function openingForm(
@@ -72,11 +73,20 @@ export function openingForm(
     event.preventDefault()
     void submit()
   })
-  const beside = el('div', {}, howItWorks(), older.length > 0 && olderClasses(older))
+  const courses = older.filter(({ isLms }) => isLms)
+  const earlier = older.filter(({ isLms }) => !isLms)
+  const beside = el(
+    'div',
+    {},
+    howItWorks(),
+    courses.length > 0 && listed('Courses of learning platforms', courses),
+    earlier.length > 0 && listed('Earlier classes', earlier),
+  )
   return el('div', { class: 'opening' }, form, beside)
 }
 
 function howItWorks(): HTMLElement {
+  const platforms = el('a', { href: '/lti/' }, 'a learning platform')
   const steps = [
     'Learners join with a code or a QR code, and choose a name. They need no account.',
     'You see who is working, who is stuck and why, and who has asked for help.',
@@ -87,19 +97,24 @@ function howItWorks(): HTMLElement {
     'section',
     {},
     el('h2', {}, 'How a class works'),
-    el('ul', { class: 'opening-steps' }, ...steps.map((step) => el('li', {}, step))),
+    el(
+      'ul',
+      { class: 'opening-steps' },
+      ...steps.map((step) => el('li', {}, step)),
+      el('li', {}, 'Learners can also come from ', platforms, ', such as Moodle.'),
+    ),
   )
 }
 
-function olderClasses(older: readonly ClassListing[]): HTMLElement {
+function listed(heading: string, older: readonly ClassListing[]): HTMLElement {
   const rows = older.map(({ id, title, openedAt, forgetAt, learners }) =>
     el(
       'li',
       {},
       el('a', { href: `/class/?class=${encodeURIComponent(id)}` }, title),
       el('p', {}, `${day(openedAt)} · ${counted(learners, 'learner')}`),
-      el('p', {}, `Its data is deleted on ${day(forgetAt)}.`),
+      el('p', {}, deletionWords(forgetAt)),
     ),
   )
-  return el('section', { class: 'older' }, el('h2', {}, 'Earlier classes'), el('ul', {}, ...rows))
+  return el('section', { class: 'older' }, el('h2', {}, heading), el('ul', {}, ...rows))
 }

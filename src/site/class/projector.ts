@@ -70,13 +70,11 @@ export function projector(course: CourseOutline): Projector {
       setText(facts.time, timeWords(endsAt, now))
       facts.time.parentElement?.toggleAttribute('hidden', endsAt === null)
       setText(facts.queue, String(waitingForHelp(seats).length))
-      const isOpen = closedAt === null && !isLocked
+      const isOpen = closedAt === null && !isLocked && !state.isLms
       join.hidden = picture.hidden = !isOpen
       closed.hidden = isOpen
-      setText(
-        closed,
-        closedAt === null ? 'New learners cannot join any more.' : 'The class has ended.',
-      )
+      const way = isLocked ? 'New learners cannot join any more.' : 'Open the lab from your course.'
+      setText(closed, closedAt === null ? way : 'The class has ended.')
       setText(address, joinUrl.replace(/^https?:\/\//, '').replace(/\/?#.*$/, ''))
       setText(code, state.code)
       if (drawn === joinUrl) return

@@ -12,7 +12,7 @@ export function openSettingsDialog(desk: Desk) {
   const end = timeInput(before.endsAt)
   const seats = seatsInput(before.seatLimit)
   const forget = timeInput(before.forgetAt)
-  forget.required = true
+  forget.required = !before.isLms
   const lessons = lessonChoice(desk.course, before.lessons)
   const endNote =
     before.closedAt === null
@@ -27,7 +27,7 @@ export function openSettingsDialog(desk: Desk) {
       field(
         'Delete all data',
         forget,
-        'Names, answers and recorded labs are deleted at this time.',
+        `Names, answers and recorded labs are deleted at this time.${before.isLms ? ' Without one, they are kept.' : ''}`,
       ),
       lessons.element,
     ],
@@ -39,7 +39,7 @@ export function openSettingsDialog(desk: Desk) {
         ...(title.value.trim() !== before.title && { title: title.value.trim() }),
         ...(!isSameMinute(endsAt, before.endsAt) && { endsAt }),
         ...(Number(seats.value) !== before.seatLimit && { seats: Number(seats.value) }),
-        ...(forgetAt !== null && !isSameMinute(forgetAt, before.forgetAt) && { forgetAt }),
+        ...(!isSameMinute(forgetAt, before.forgetAt) && { forgetAt }),
         ...(String(lessons.chosen()) !== String(before.lessons) && { lessons: lessons.chosen() }),
       }
       // An unchanged field must not undo what another instructor has changed in the meantime.

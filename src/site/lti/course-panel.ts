@@ -1,0 +1,71 @@
+/** In the class view of a platform's course: who of its members has not come yet, and which results it gets. */
+import { errorBody } from '../../errors.ts'
+import type { ClassState } from '../../wire/class-api.ts'
+import type { CourseMembers, CourseSettings } from '../../wire/lti-api.ts'
+import { counted } from '../../words.ts'
+import type { Desk } from '../class/desk.ts'
+import { choice } from '../class/fields.ts'
+import { el } from '../elements/dom.ts'
+import { errorBlock } from '../elements/error-block.ts'
+import { get } from '../lab-state/api.ts'
+
+interface CoursePanel {
+  readonly element: HTMLElement
+  show(state: ClassState): void
+}
+
+/** The members are read again after this time, and whenever somebody has come. */
+const MEMBERS_MS = 5 * 60_000
+
+export function coursePanel(desk: Desk): CoursePanel {
+  const query = `?class=${encodeURIComponent(desk.state().id)}`
+  const members = el('div', {}, el('p', {}, 'Reading the members from the platform…'))
+  const sends = el('input', { type: 'checkbox', disabled: true })
+  desk.run(async () => {
+    sends.checked = (await get<CourseSettings>(`/class/lms${query}`)).sendsSelfReported
+    sends.disabled = desk.person.role === 'helper'
+  })
+  sends.addEventListener('change', () => {
+    const settings: CourseSettings = { sendsSelfReported: sends.checked }
+    desk.run(() =>
+      desk.ask('/lms', settings).catch((error: unknown) => {
+        sends.checked = !settings.sendsSelfReported
+        throw error
+      }),
+    )
+  })
+  let read = { seats: -1, atMs: 0 }
+  return {
+    element: el(
+      'section',
+      { class: 'lti-course', 'aria-labelledby': 'lti-course-title' },
+      el('h2', { id: 'lti-course-title' }, 'Members of the course'),
+      members,
+      choice('Also send self-reported results to the gradebook, marked as such', sends),
+    ),
+    show({ seats }) {
+      if (seats.length === read.seats && Date.now() - read.atMs < MEMBERS_MS) return
+      const mine = (read = { seats: seats.length, atMs: Date.now() })
+      void get<CourseMembers>(`/class/lms/members${query}`)
+        .then(memberList, (error: unknown) => [errorBlock(errorBody(error))])
+        .then((content) => read === mine && members.replaceChildren(...content))
+    },
+  }
+}
+
+function memberList({ members }: CourseMembers): readonly Node[] {
+  const learners = members.filter(({ role }) => role === 'learner')
+  const absent = learners.filter(({ hasCome }) => !hasCome)
+  const names = absent.flatMap(({ name }) => name ?? []).sort((a, b) => a.localeCompare(b))
+  const words = [
+    `The course has ${counted(learners.length, 'learner')}.`,
+    `Not here yet: ${absent.length}.`,
+    names.length < absent.length && 'The platform does not share all names.',
+  ]
+  const list = el(
+    'ul',
+    { 'aria-label': 'Not here yet' },
+    ...names.map((name) => el('li', {}, name)),
+  )
+  return [el('p', {}, words.filter(Boolean).join(' ')), ...(names.length > 0 ? [list] : [])]
+}
