@@ -6,9 +6,9 @@ import { join } from 'node:path'
  * Why a package is needed. `lab`: no lab runs without the package. `learner`: it has commands that learners type in a
  * terminal. `test`: only `halab test` needs it. `containers`: tests of the engine kind need it if no container engine
  * is running. `node-image`: these tests need it if they cannot pull a node image. `class`: an ordinary user who opens a
- * class needs it.
+ * class needs it. `lti`: `npm run test:lti` needs it.
  */
-export type PackageUse = 'lab' | 'learner' | 'class' | 'test' | 'containers' | 'node-image'
+export type PackageUse = 'lab' | 'learner' | 'class' | 'test' | 'containers' | 'node-image' | 'lti'
 
 export interface SystemPackage {
   readonly name: string
@@ -91,6 +91,12 @@ export const systemPackages: readonly SystemPackage[] = [
   // The proxies with which the documentation puts a course on the internet.
   { name: 'nginx-light', use: 'test', files: [program('nginx')], otherwise: 'nginx' },
   { name: 'caddy', use: 'test', files: [program('caddy')] },
+  {
+    name: 'python3-venv',
+    use: 'lti',
+    // Debian's Python can make an environment only with this module.
+    files: [[11, 12, 13, 14].map((minor) => `/usr/lib/python3.${minor}/ensurepip`)],
+  },
   { name: 'docker.io', use: 'containers', files: [program('dockerd'), program('docker')] },
   { name: 'mmdebstrap', use: 'node-image', files: [program('mmdebstrap')] },
 ]

@@ -40,7 +40,7 @@ test('a course is a class, and a launch gives a seat or a staff role', async () 
   const assistant = [`${ROLE}#Instructor`, `${ROLE}/Instructor#TeachingAssistant`]
   const dean = ['http://purl.imsglobal.org/vocab/lis/v2/institution/person#Administrator']
   expect([
-    await personOf({ name: 'Ann Lee' }),
+    await personOf({ name: 'Ann Lee', [CLAIM.roles]: [`${ROLE}#Learner`, ...assistant] }),
     await personOf(TEACHER),
     await personOf({ sub: 'u-hal', name: 'Hal', [CLAIM.roles]: assistant }),
     await personOf({ sub: 'u-dean', name: '', [CLAIM.roles]: dean }),

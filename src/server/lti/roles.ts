@@ -11,7 +11,8 @@ const has = (roles: readonly string[], name: string): boolean =>
 export function roleOf(roles: readonly string[]): Exclude<Role, 'owner'> {
   // An assistant also has the role Instructor, so this comes first.
   if (roles.some((role) => role.startsWith(`${IN_COURSE}/Instructor#TeachingAssistant`)))
-    return 'helper'
+    // Open edX gives it to learners who moderate a forum, too.
+    return has(roles, 'Learner') ? 'learner' : 'helper'
   return has(roles, 'Instructor') || has(roles, 'Administrator') ? 'instructor' : 'learner'
 }
 
