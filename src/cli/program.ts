@@ -35,6 +35,7 @@ import {
 } from './help.ts'
 import type { Io } from './io.ts'
 import { addNewCommands } from './new-program.ts'
+import { addSendCommands } from './send/program.ts'
 import { stopSignals } from './stop-signals.ts'
 
 /** Runs one command line; resolves with its exit status. Throws HalabError. */
@@ -97,6 +98,7 @@ function createProgram(argv: readonly string[], io: Io, end: End): Command {
   addClassCommands(command, io, end)
   addLtiCommands(command, io, end)
   addNewCommands(command, io, end)
+  addSendCommands(command, io, end)
   addMachineCommands(command, io, end)
   return program
 }

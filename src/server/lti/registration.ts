@@ -98,7 +98,8 @@ async function exchange(request: Request, trust: Trust, origin: string): Promise
   const { issuer } = offered
   const [here, claimed] = [new URL(url), new URL(issuer)]
   // Otherwise one platform could register under the name of another, and enter its classes.
-  if (here.host !== claimed.host && !here.host.endsWith(`.${claimed.host}`))
+  const isBlackboard = issuer === BLACKBOARD_ISSUER
+  if (here.host !== (isBlackboard ? `developer.${claimed.host}` : claimed.host))
     throw new HalabError('foreign-issuer', `${here.host} claims to be ${quote(issuer)}`, {
       hint: 'If that is right, register the platform by hand with `halab lti add`.',
     })
@@ -115,7 +116,7 @@ async function exchange(request: Request, trust: Trust, origin: string): Promise
     jwksUrl: offered.jwks_uri,
     audience: offered.authorization_server ?? offered.token_endpoint,
     deployments: deployment === undefined ? [] : [deployment],
-    learnsDeployments: issuer !== BLACKBOARD_ISSUER,
+    learnsDeployments: !isBlackboard,
   }
 }
 

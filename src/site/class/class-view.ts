@@ -7,6 +7,7 @@ import { classHead } from './class-head.ts'
 import { commonReasons } from './common-reasons.ts'
 import type { Desk } from './desk.ts'
 import { helpLine } from './help-line.ts'
+import { sendingLine } from './outbox/sending-line.ts'
 import { seatFilters } from './seat-filters.ts'
 import { seatGrid } from './seat-grid.ts'
 import { currentFilter, NO_FILTER, seatsShown, type SeatFilter } from './seats.ts'
@@ -26,6 +27,7 @@ export function classView(desk: Desk): ClassView {
   }
   const head = classHead(desk)
   const notice = el('p', { class: 'class-notice', role: 'status' })
+  const sending = sendingLine(desk)
   const help = helpLine(desk)
   const reasons = commonReasons(change)
   const filters = seatFilters(change)
@@ -37,6 +39,7 @@ export function classView(desk: Desk): ClassView {
     const shown = seatsShown(state, filter)
     head.show(state)
     setText(notice, noticeWords(state, desk.person).join(' '))
+    sending.show(state)
     help.show(state.seats)
     help.element.hidden = state.closedAt !== null
     course?.show(state)
@@ -55,6 +58,7 @@ export function classView(desk: Desk): ClassView {
       { class: 'class-view' },
       head.element,
       notice,
+      sending.element,
       el('div', { class: 'class-now' }, help.element, reasons.element),
       filters.element,
       grid.element,
