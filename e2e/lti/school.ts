@@ -4,7 +4,7 @@
  */
 import { createHash } from 'node:crypto'
 import { once } from 'node:events'
-import { existsSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -53,9 +53,17 @@ export async function startSchool(): Promise<School> {
     ...['-addext', 'subjectAltName=IP:127.0.0.1'],
   ])
 
+  // The authorities that this machine adds must stay, because halab may have to download something.
+  const added = process.env['NODE_EXTRA_CA_CERTS']
+  const authorities = [certificate, ...(added ? [added] : [])].map((file) =>
+    readFileSync(file, 'utf8'),
+  )
+  const trusted = join(folder, 'trusted.pem')
+  await writeFile(trusted, authorities.join('\n'))
+
   const toolPort = await freePort()
   const tool = `https://localhost:${toolPort}`
-  const halab = await startHalab({ publicOrigin: tool, env: { NODE_EXTRA_CA_CERTS: certificate } })
+  const halab = await startHalab({ publicOrigin: tool, env: { NODE_EXTRA_CA_CERTS: trusted } })
   started.defer(() => halab.stop())
   const proxy = started.use(await startProxy('nginx', toolPort, halab.port))
   await writeFile(join(folder, 'tool.pem'), proxy.certificate)
