@@ -42,6 +42,7 @@ const anotherBrowser = async (browser: Browser): Promise<Page> =>
 async function review(page: Page, name: string) {
   for (const width of [390, 1440]) {
     await page.setViewportSize({ width, height: 900 })
+    await page.evaluate(() => scrollTo(0, 0))
     await page.screenshot({ path: test.info().outputPath(`${name}-${width}.png`), fullPage: true })
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(
       width,
@@ -130,11 +131,11 @@ test('a learner’s score rises with each task, and the teacher sees who has com
   await expect(ann.locator('.head-state')).toHaveText(/^ready /, { timeout: 300_000 })
   await expect.poll(() => terminalText(ann)).toContain('learner@workstation')
 
-  /** Open edX scales grades to the block's ten points. The lab has three tasks. */
+  /** Open edX keeps a grade as a share of all points. The lab has three tasks. */
   const expectGrades = (...tasks: number[]) =>
     expect
       .poll(() => fromPlatform(page, '/grades'))
-      .toEqual(tasks.map((passed) => ({ user: 'u-7', score: expect.closeTo((10 * passed) / 3) })))
+      .toEqual(tasks.map((passed) => ({ user: 'u-7', score: expect.closeTo(passed / 3) })))
   await type(ann, 'kubectl create configmap first-steps --from-literal=from=workstation')
   await expectPassed(ann, 'use-kubectl')
   await expectGrades(1)

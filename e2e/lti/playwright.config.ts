@@ -1,10 +1,13 @@
 /** `npm run test:lti`. These tests install a learning platform, so they are not part of `npm test`. */
+import { existsSync } from 'node:fs'
 import { defineConfig } from '@playwright/test'
 import usual from '../../playwright.config.ts'
+import { wholeChromium } from '../../src/toolchain/system-packages.ts'
 
 const launchOptions = usual.use?.launchOptions
 
 export default defineConfig(usual, {
+  globalSetup: './install-packages.ts',
   testDir: '.',
   testMatch: '*.lti.ts',
   outputDir: '../../test-results/lti',
@@ -15,7 +18,7 @@ export default defineConfig(usual, {
     ignoreHTTPSErrors: true,
     actionTimeout: 60_000,
     launchOptions: {
-      ...launchOptions,
+      executablePath: wholeChromium.find((path) => existsSync(path)) ?? '/usr/bin/chromium',
       args: [...(launchOptions?.args ?? []), '--test-third-party-cookie-phaseout'],
     },
   },

@@ -11,7 +11,6 @@ import { join } from 'node:path'
 import { execa } from 'execa'
 import { checkoutDir } from '../../src/paths.ts'
 import { freePort, startProxy } from '../../src/server/testing/proxies.ts'
-import { ensureSystemPackages, progressPrinter } from '../../src/toolchain/index.ts'
 import { type Halab, startHalab } from '../support/halab.ts'
 
 export interface School extends AsyncDisposable {
@@ -27,7 +26,6 @@ const HERE = import.meta.dirname
 
 /** Installs the platform code once for each version of its requirements, and returns its Python. */
 async function installPlatform(): Promise<string> {
-  await ensureSystemPackages(['lab', 'learner', 'test', 'lti'], { onProgress: progressPrinter() })
   const requirements = join(HERE, 'requirements.txt')
   const version = createHash('sha256')
     .update(await readFile(requirements))

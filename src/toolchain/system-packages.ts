@@ -39,16 +39,14 @@ function program(...names: readonly string[]): readonly string[] {
   return names.flatMap((name) => PROGRAM_FOLDERS.map((folder) => join(folder, name)))
 }
 
+/** Unlike the headless shell, these can block third-party cookies. */
+export const wholeChromium = program('chromium', 'chromium-browser', 'google-chrome')
+
 /**
  * Any of these browsers can run the browser tests. The first one is preferred: it has no window, and so it opens a page
  * with much less work.
  */
-export const chromium = program(
-  'chromium-headless-shell',
-  'chromium',
-  'chromium-browser',
-  'google-chrome',
-)
+export const chromium = [...program('chromium-headless-shell'), ...wholeChromium]
 
 export const systemPackages: readonly SystemPackage[] = [
   { name: 'bubblewrap', use: 'lab', files: [program('bwrap')] },
@@ -91,6 +89,7 @@ export const systemPackages: readonly SystemPackage[] = [
   // The proxies with which the documentation puts a course on the internet.
   { name: 'nginx-light', use: 'test', files: [program('nginx')], otherwise: 'nginx' },
   { name: 'caddy', use: 'test', files: [program('caddy')] },
+  { name: 'chromium', use: 'lti', files: [wholeChromium] },
   {
     name: 'python3-venv',
     use: 'lti',

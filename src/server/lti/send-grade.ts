@@ -138,6 +138,7 @@ async function hasGrade(call: Call, column: string, grade: Grade): Promise<boole
   url.searchParams.set('user_id', grade.subject)
   const headers = { accept: `${MEDIA}.v2.resultcontainer+json` }
   const answer = await call(SCOPE.results, { url: url.href, headers })
+  if ([401, 403, 404].includes(answer.status)) return false
   return readAnswer(RESULTS, answer, 'the learner’s grade').some(
     ({ userId, resultScore = NaN, resultMaximum = 1 }) =>
       userId === grade.subject &&

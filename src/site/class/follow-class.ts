@@ -26,19 +26,16 @@ export function followClass(id: string | null, listener: ClassListener, signal: 
   const over = new AbortController()
   signal.addEventListener('abort', () => over.abort())
   const query = id === null ? '' : `?class=${encodeURIComponent(id)}`
-  /** Id of the class that the socket reports. */
+  /** Ids of the class that the socket reports, and of the one that is shown if that is a course of a platform. */
   let fed: string | undefined
-  let again: ReturnType<typeof setTimeout> | undefined
-  over.signal.addEventListener('abort', () => clearTimeout(again))
+  let course: string | undefined
   /** Browsers do not say why a socket was refused or closed. This request does. */
   const ask = async () => {
     try {
       const state = await get<ClassState>(`/class${query}`)
       if (over.signal.aborted) return
       listener.state(state)
-      clearTimeout(again)
-      // A course of a learning platform is open beside the class of the owner's socket.
-      if (state.isLms && id !== null && id !== fed) again = setTimeout(() => void ask(), ASK_MS)
+      if (state.isLms) course = state.id
     } catch (error) {
       const body = errorBody(error)
       if (over.signal.aborted || !FINAL.has(body.code)) return
@@ -47,6 +44,11 @@ export function followClass(id: string | null, listener: ClassListener, signal: 
     }
   }
   void ask()
+  // A course of a learning platform may be open beside the class of the owner's socket.
+  const again = setInterval(() => {
+    if (course !== undefined && course !== fed) void ask()
+  }, ASK_MS)
+  over.signal.addEventListener('abort', () => clearInterval(again))
   const feed = {
     silenceMs: SILENCE_MS,
     state: (state: ClassState) => {
@@ -56,7 +58,7 @@ export function followClass(id: string | null, listener: ClassListener, signal: 
     },
     live: (isLive: boolean) => {
       listener.link(isLive ? 'open' : 'lost')
-      if (!isLive || again !== undefined) void ask()
+      if (!isLive) void ask()
     },
   }
   void followState<ClassState>('/ws/class', feed, over.signal)
