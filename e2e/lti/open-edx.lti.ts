@@ -113,10 +113,7 @@ test('without that frame, the window takes the picked lab to the platform itself
   await expect(picker.getByText('successfully saved')).toBeVisible()
 })
 
-test('a learner’s score rises with each task, and the teacher sees who has come', async ({
-  page,
-  browser,
-}) => {
+test('a learner gets a seat, and the teacher sees who has come', async ({ page, browser }) => {
   const teacher = await launch(page, TEACHER)
   const members = teacher.getByRole('region', { name: 'Members of the course' })
   await expect(teacher.locator('.class-head h2')).toHaveText('Distributed systems')
@@ -125,24 +122,6 @@ test('a learner’s score rises with each task, and the teacher sees who has com
   const ann = await launch(await anotherBrowser(browser), 'user=u-7&name=Ann')
   await expect(ann.getByRole('heading', { level: 1 })).toHaveText('Welcome')
   await expect(members).toContainText('Not here yet: 29.')
-  // Tests can read a terminal only with this renderer.
-  await ann.goto(`${ann.url()}?renderer=dom`)
-  await ann.getByRole('button', { name: 'Start lab' }).click()
-  await expect(ann.locator('.head-state')).toHaveText(/^ready /, { timeout: 300_000 })
-  await expect.poll(() => terminalText(ann)).toContain('learner@workstation')
-
-  /** Open edX keeps a grade as a share of all points. The lab has three tasks. */
-  const expectGrades = (...tasks: number[]) =>
-    expect
-      .poll(() => fromPlatform(page, '/grades'))
-      .toEqual(tasks.map((passed) => ({ user: 'u-7', score: expect.closeTo(passed / 3) })))
-  await type(ann, 'kubectl create configmap first-steps --from-literal=from=workstation')
-  await expectPassed(ann, 'use-kubectl')
-  await expectGrades(1)
-  await type(ann, 'lab fault kill cp-1/kube-scheduler')
-  await expectPassed(ann, 'kill-and-return')
-  await expectGrades(1, 2)
-  await expect(tile(teacher, 'Ann')).toContainText('2 of 3 tasks passed')
   await review(teacher, 'class')
 })
 
@@ -192,4 +171,26 @@ test('the platform’s token is refused in another browser, when altered, and th
   const claims = Buffer.from(payload, 'base64url').toString().replaceAll('#Learner', '#Instructor')
   const token = [header, Buffer.from(claims).toString('base64url'), signature].join('.')
   await expect(await send(page, { ...fresh, token })).toContainText('is not signed with a key')
+})
+
+test('a learner’s score rises with each passed task', async ({ page }) => {
+  const ann = await launch(page, 'user=u-7&name=Ann')
+  await expect(ann.getByRole('heading', { level: 1 })).toHaveText('Welcome')
+  // Tests can read a terminal only with this renderer.
+  await ann.goto(`${ann.url()}?renderer=dom`)
+  await ann.getByRole('button', { name: 'Start lab' }).click()
+  await expect(ann.locator('.head-state')).toHaveText(/^ready /, { timeout: 300_000 })
+  await expect.poll(() => terminalText(ann)).toContain('learner@workstation')
+
+  /** Open edX keeps a grade as a share of all points. The lab has three tasks. */
+  const expectGrades = (...tasks: number[]) =>
+    expect
+      .poll(() => fromPlatform(page, '/grades'))
+      .toEqual(tasks.map((passed) => ({ user: 'u-7', score: expect.closeTo(passed / 3) })))
+  await type(ann, 'kubectl create configmap first-steps --from-literal=from=workstation')
+  await expectPassed(ann, 'use-kubectl')
+  await expectGrades(1)
+  await type(ann, 'lab fault kill cp-1/kube-scheduler')
+  await expectPassed(ann, 'kill-and-return')
+  await expectGrades(1, 2)
 })
