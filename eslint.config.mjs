@@ -68,7 +68,10 @@ export default defineConfig(
     ),
   },
   {
-    files: ['*.config.{ts,mjs}', '.dependency-cruiser.mjs', '**/content.config.ts'],
+    files: [
+      ...['*.config.{ts,mjs}', '.dependency-cruiser.mjs', '**/content.config.ts'],
+      'e2e/lti/{playwright.config,install-packages}.ts',
+    ],
     rules: { 'no-restricted-exports': 'off' },
   },
 )

@@ -71,7 +71,9 @@ class LtiPage extends HTMLElement {
     const remove = confirmButton({
       ...{ label: 'Remove', yes: 'Remove', className: 'btn danger' },
       question: `Remove ${name}? It then gets no more grades.`,
-      action: async () => void (await this.#refresh(post(`/lti/platforms/${id}/remove`))),
+      action: async () => {
+        await this.#refresh(post(`/lti/platforms/${id}/remove`))
+      },
     })
     return el('li', {}, el('strong', {}, name), el('p', {}, facts.join(' · ')), remove)
   }
