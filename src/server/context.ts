@@ -2,6 +2,7 @@
 import type { IncomingMessage } from 'node:http'
 import type { Destinations } from './destinations/index.ts'
 import type { Address } from './guard.ts'
+import type { Lti } from './lti/index.ts'
 import type { Metrics } from './metrics.ts'
 import type { Outbox } from './outbox/index.ts'
 import type { OwnSeat } from './own-seat.ts'
@@ -33,6 +34,7 @@ export interface ServerContext extends ClassParts {
   /** Set on a learner's own machine that has joined a class (`halab join`). */
   readonly ownSeat: OwnSeat | undefined
   readonly visitors: Visitors
+  readonly lti: Lti
   readonly pool: Pool
   readonly sockets: Sockets
   readonly metrics: Metrics

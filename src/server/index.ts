@@ -15,6 +15,7 @@ import { createDestinations } from './destinations/index.ts'
 import { pagesOf } from './lessons.ts'
 import { SERVER_LIMITS } from './limits.ts'
 import { listen } from './listen.ts'
+import { createLti } from './lti/index.ts'
 import { createMetrics } from './metrics.ts'
 import { createOutbox } from './outbox/index.ts'
 import { ownCourse } from './own-course.ts'
@@ -108,7 +109,7 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
     options.publicOrigin ?? process.env['HALAB_PUBLIC_ORIGIN'],
   )
   const closing = new AbortController()
-  const hasClass = () => classParts.classes.openClass() !== undefined
+  const hasClass = () => classParts.classes.openClasses().length > 0
   const source = options.ownSeat?.programs
   const runs =
     options.runs ??
@@ -189,6 +190,9 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
   })
   const labs = withOwnMachines({ runs, labOwners }, classParts.ownMachines)
   const hasOwnSeat = options.ownSeat !== undefined
+  const logOut = (person: string) => {
+    for (const session of sessions.endAllOf(person)) sockets.endSession(session)
+  }
   const context: ServerContext = {
     ...classParts,
     ...labs,
@@ -205,6 +209,7 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
     progressOf,
     outbox,
     pool,
+    lti: createLti({ ...classParts, root, origin, store, course, outbox, now, logOut }),
     sockets,
     metrics,
     closing: closing.signal,

@@ -6,10 +6,10 @@ import { join } from 'node:path'
  * Why a package is needed. `lab`: no lab runs without the package. `learner`: it has commands that learners type in a
  * terminal. `test`: only `halab test` needs it. `containers`: tests of the engine kind need it if no container engine
  * is running. `node-image`: these tests need it if they cannot pull a node image. `class`: an ordinary user who opens a
- * class needs it. `spreadsheet`: only `npm run test:gradebooks` needs it.
+ * class needs it. `spreadsheet` and `lti`: only `npm run test:gradebooks` and `npm run test:lti` need it.
  */
 export type PackageUse =
-  'lab' | 'learner' | 'class' | 'test' | 'containers' | 'node-image' | 'spreadsheet'
+  'lab' | 'learner' | 'class' | 'test' | 'containers' | 'node-image' | 'spreadsheet' | 'lti'
 
 export interface SystemPackage {
   readonly name: string
@@ -40,16 +40,14 @@ function program(...names: readonly string[]): readonly string[] {
   return names.flatMap((name) => PROGRAM_FOLDERS.map((folder) => join(folder, name)))
 }
 
+/** Unlike the headless shell, these can block third-party cookies. */
+export const wholeChromium = program('chromium', 'chromium-browser', 'google-chrome')
+
 /**
  * Any of these browsers can run the browser tests. The first one is preferred: it has no window, and so it opens a page
  * with much less work.
  */
-export const chromium = program(
-  'chromium-headless-shell',
-  'chromium',
-  'chromium-browser',
-  'google-chrome',
-)
+export const chromium = [...program('chromium-headless-shell'), ...wholeChromium]
 
 export const systemPackages: readonly SystemPackage[] = [
   { name: 'bubblewrap', use: 'lab', files: [program('bwrap')] },
@@ -100,6 +98,13 @@ export const systemPackages: readonly SystemPackage[] = [
       ['/usr/lib', '/usr/lib64'].map((lib) => `${lib}/libreoffice/program/libsclo.so`),
     ],
     otherwise: 'libreoffice-calc',
+  },
+  { name: 'chromium', use: 'lti', files: [wholeChromium] },
+  {
+    name: 'python3-venv',
+    use: 'lti',
+    // Debian's Python can make an environment only with this module.
+    files: [[11, 12, 13, 14].map((minor) => `/usr/lib/python3.${minor}/ensurepip`)],
   },
   { name: 'docker.io', use: 'containers', files: [program('dockerd'), program('docker')] },
   { name: 'mmdebstrap', use: 'node-image', files: [program('mmdebstrap')] },

@@ -15,6 +15,9 @@ interface ClassListener {
 /** The state changes whenever somebody passes a task, types after a pause or leaves, so a class is rarely silent. */
 const SILENCE_MS = 30_000
 
+/** How often a page asks for an open class that its socket does not report. */
+const ASK_MS = 3_000
+
 /** Errors after which asking again is pointless. Others mean that the server cannot be reached, or is restarting. */
 const FINAL: ReadonlySet<string> = new Set(['no-class', 'no-session', 'forbidden'])
 
@@ -23,11 +26,16 @@ export function followClass(id: string | null, listener: ClassListener, signal: 
   const over = new AbortController()
   signal.addEventListener('abort', () => over.abort())
   const query = id === null ? '' : `?class=${encodeURIComponent(id)}`
+  /** Ids of the class that the socket reports, and of the one that is shown if that is a course of a platform. */
+  let fed: string | undefined
+  let course: string | undefined
   /** Browsers do not say why a socket was refused or closed. This request does. */
   const ask = async () => {
     try {
       const state = await get<ClassState>(`/class${query}`)
-      if (!over.signal.aborted) listener.state(state)
+      if (over.signal.aborted) return
+      listener.state(state)
+      if (state.isLms) course = state.id
     } catch (error) {
       const body = errorBody(error)
       if (over.signal.aborted || !FINAL.has(body.code)) return
@@ -36,9 +44,15 @@ export function followClass(id: string | null, listener: ClassListener, signal: 
     }
   }
   void ask()
+  // A course of a learning platform may be open beside the class of the owner's socket.
+  const again = setInterval(() => {
+    if (course !== undefined && course !== fed) void ask()
+  }, ASK_MS)
+  over.signal.addEventListener('abort', () => clearInterval(again))
   const feed = {
     silenceMs: SILENCE_MS,
     state: (state: ClassState) => {
+      fed = state.id
       // The socket is that of the open class. The owner may look at an older one.
       if (id === null || state.id === id) listener.state(state)
     },

@@ -1,0 +1,25 @@
+/** `npm run test:lti`. These tests install a learning platform, so they are not part of `npm test`. */
+import { existsSync } from 'node:fs'
+import { defineConfig } from '@playwright/test'
+import usual from '../../playwright.config.ts'
+import { wholeChromium } from '../../src/toolchain/system-packages.ts'
+
+const launchOptions = usual.use?.launchOptions
+
+export default defineConfig(usual, {
+  globalSetup: './install-packages.ts',
+  testDir: '.',
+  testMatch: '*.lti.ts',
+  outputDir: '../../test-results/lti',
+  timeout: 600_000,
+  expect: { timeout: 60_000 },
+  use: {
+    // Both sites have signed their certificates themselves.
+    ignoreHTTPSErrors: true,
+    actionTimeout: 60_000,
+    launchOptions: {
+      executablePath: wholeChromium.find((path) => existsSync(path)) ?? '/usr/bin/chromium',
+      args: [...(launchOptions?.args ?? []), '--test-third-party-cookie-phaseout'],
+    },
+  },
+})
