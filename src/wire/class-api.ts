@@ -324,7 +324,7 @@ export interface RosterPreview {
 /** A class with everything that belongs to it, to move it to another machine. */
 export interface ClassFile {
   readonly format: 'halab-class'
-  readonly version: 1
+  readonly version: 1 | 2
   readonly exportedAt: string
   readonly class: {
     readonly id: string
@@ -353,4 +353,13 @@ export interface ClassFilePerson {
   /** What the roster knows about this person; null if they are not in it. */
   readonly roster: RosterPerson | null
   readonly progress: ProgressFile
+  /** Absent in version 1, where all results count as checked unless the person is `selfReported`. */
+  readonly checked?: readonly CheckedScore[]
+}
+
+/** The best score in a lab that the class's server has graded itself. */
+export interface CheckedScore {
+  readonly lab: string
+  readonly score: number
+  readonly max: number
 }

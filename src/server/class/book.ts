@@ -3,8 +3,8 @@
  * written to the database. If the disk is full, the database writes the change later.
  */
 import type { DatabaseSync } from 'node:sqlite'
-import type { RosterPerson } from '../../wire/class-api.ts'
-import type { ProgressFile } from '../../wire/server-api.ts'
+import type { ClassFilePerson, RosterPerson } from '../../wire/class-api.ts'
+import { restoreChecked } from '../store/checked.ts'
 import { inTransaction, type Store } from '../store/database.ts'
 import { mergeFile } from '../store/merge.ts'
 import { PROGRESS_TABLES } from '../store/progress.ts'
@@ -46,8 +46,7 @@ export interface WholeClass {
   readonly record: ClassRecord
   readonly members: readonly Member[]
   readonly roster: readonly RosterPerson[]
-  /** Progress by the id of its person. */
-  readonly progress: ReadonlyMap<string, ProgressFile>
+  readonly results: readonly Required<Pick<ClassFilePerson, 'id' | 'progress' | 'checked'>>[]
 }
 
 export function createClassBook(store: Store, warn: (error: unknown) => void): ClassBook {
@@ -179,14 +178,17 @@ export function createClassBook(store: Store, warn: (error: unknown) => void): C
       classes.delete(classId)
       rosterSizes.delete(classId)
     },
-    restore({ record, members, roster, progress }) {
+    restore({ record, members, roster, results }) {
       load()
       store.change((database) =>
         inTransaction(database, () => {
           replace(database, 'classes', classRow(record))
           for (const member of members) replace(database, 'people', memberRow(member))
           if (roster.length > 0) replaceRoster(database, record.id, roster)
-          for (const [person, file] of progress) mergeFile(database, person, file)
+          for (const { id, progress, checked } of results) {
+            mergeFile(database, id, progress)
+            restoreChecked(database, id, checked)
+          }
         }),
       )
       classes.set(record.id, record)

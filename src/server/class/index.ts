@@ -65,6 +65,7 @@ export function createClassParts(options: ClassOptions): ClassParts {
     ...{ book: classes, activity, consents, course },
     joinPage: `${origin}/join/`,
     progressOf: (person) => progressOf(person).read(),
+    checkedOf: (person) => progressOf(person).checked(),
     progressIn: createClassProgress(store, (error) =>
       warn(error, 'progress of the class not read'),
     ),

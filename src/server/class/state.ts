@@ -1,6 +1,7 @@
 /** Puts together what staff see of a class, and what a learner sees. */
 import {
   SEAT_STANDINGS,
+  type CheckedScore,
   type ClassLabs,
   type ClassState,
   type CommonReason,
@@ -33,6 +34,7 @@ export interface ClassSources {
   /** Address of the page to join, without the code. */
   readonly joinPage: string
   readonly progressOf: (person: string) => Progress
+  readonly checkedOf: (person: string) => readonly CheckedScore[]
   /** Reads what the class view shows of all learners' progress. */
   readonly progressIn: (classId: string) => FindProgress
   /** How many sockets the person's pages have open. */

@@ -2,21 +2,21 @@
 import { z } from 'zod'
 import { HalabError } from '../../errors.ts'
 import type { ClassFile, ClassFilePerson } from '../../wire/class-api.ts'
-import type { Progress } from '../../wire/server-api.ts'
-import { firstMistake, LESSON } from '../input.ts'
+import { firstMistake, ID, LESSON } from '../input.ts'
 import { progressFile, PROGRESS_FILE } from '../store/progress-file.ts'
-import type { ClassBook } from './book.ts'
 import { showCode } from './codes.ts'
 import { cleanName } from './joining.ts'
 import { CLASS_LIMITS } from './limits.ts'
 import type { ClassRecord } from './records.ts'
+import type { ClassSources } from './state.ts'
 
-const VERSION = 1
+const VERSION = 2
 
 const time = z.iso.datetime({ precision: 3 })
 const name = z.string().max(1_000).transform(cleanName)
 const identifier = z.string().min(1).max(CLASS_LIMITS.identifierChars).nullable()
 const listed = z.strictObject({ name, email: identifier, number: identifier, login: identifier })
+const checked = z.strictObject({ lab: ID, score: z.number().min(0), max: z.number().min(0) })
 const person = z
   .strictObject({
     id: z.uuid(),
@@ -32,6 +32,7 @@ const person = z
     selfReported: z.boolean(),
     roster: listed.nullable(),
     progress: PROGRESS_FILE,
+    checked: z.array(checked).optional(),
   })
   .refine(({ role, seat }) => (role === 'learner') === (seat !== null), {
     path: ['seat'],
@@ -41,7 +42,7 @@ const person = z
 const HEAD = z.object({ format: z.literal('halab-class'), version: z.int().min(1) })
 const FILE: z.ZodType<ClassFile> = z.strictObject({
   format: z.literal('halab-class'),
-  version: z.literal(VERSION),
+  version: z.literal([1, VERSION]),
   exportedAt: time,
   class: z.strictObject({
     id: z.uuid(),
@@ -70,8 +71,7 @@ const FILE: z.ZodType<ClassFile> = z.strictObject({
 
 /** Everything that belongs to a class, except its log, its messages and its labs. */
 export function classFile(
-  book: ClassBook,
-  progressOf: (person: string) => Progress,
+  { book, progressOf, checkedOf }: ClassSources,
   record: ClassRecord,
   at: Date,
 ): ClassFile {
@@ -85,6 +85,7 @@ export function classFile(
       selfReported: report !== null,
       roster: (member.roster !== null && roster[member.roster]) || null,
       progress: report?.progress ?? progressFile(progressOf(member.id), at),
+      checked: checkedOf(member.id),
     }
   })
   return {
@@ -107,7 +108,7 @@ export function parseClassFile(value: unknown): ClassFile {
   if (head.data.version > VERSION)
     throw new HalabError(
       'newer-class-file',
-      `The file has version ${head.data.version}; this halab reads version ${VERSION}.`,
+      `The file has version ${head.data.version}; this halab reads versions up to ${VERSION}.`,
       { hint: 'Import it into the halab version that exported it, or update this halab.' },
     )
   const parsed = FILE.safeParse(value)

@@ -29,9 +29,10 @@ export function importClass(book: ClassBook, file: ClassFile, nowMs: number): Cl
       )
     return memberOf(person, record.id, line)
   })
-  const own = file.people.filter(({ selfReported }) => !selfReported)
-  const progress = new Map(own.map(({ id, progress: saved }) => [id, saved]))
-  book.restore({ record, members, roster: file.roster, progress })
+  const results = file.people
+    .filter(({ selfReported }) => !selfReported)
+    .map(({ id, progress, checked = progress.labs }) => ({ id, progress, checked }))
+  book.restore({ record, members, roster: file.roster, results })
   return record
 }
 

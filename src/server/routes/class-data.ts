@@ -38,7 +38,7 @@ export function classDataRoutes(app: FastifyInstance, context: ServerContext): v
     const record = classOf(context, request)
     if (check(FORMAT, request.query, 'query').format === 'csv')
       return download(reply, 'results.csv', 'text/csv').send(resultsCsv(classSources, record))
-    const file = classFile(classes, classSources.progressOf, record, new Date())
+    const file = classFile(classSources, record, new Date())
     return download(reply, 'class.json', 'application/json').send(
       `${JSON.stringify(file, null, 2)}\n`,
     )

@@ -1,6 +1,5 @@
 /** Routes for the learner's progress, which survives labs and restarts. */
 import type { FastifyInstance, FastifyRequest } from 'fastify'
-import { logImport } from '../class/gradebook/imported.ts'
 import type { ServerContext } from '../context.ts'
 import { check, EMPTY, ID, LESSON, LESSON_STATE, QUESTION } from '../input.ts'
 import { SERVER_LIMITS } from '../limits.ts'
@@ -11,8 +10,7 @@ import type { ProgressBook } from '../store/progress.ts'
 import { createRateLimit } from '../rate-limit.ts'
 import { param } from './runs.ts'
 
-export function progressRoutes(app: FastifyInstance, context: ServerContext): void {
-  const { progressOf, pool, classSources } = context
+export function progressRoutes(app: FastifyInstance, { progressOf, pool }: ServerContext): void {
   const progressFor = (request: FastifyRequest): ProgressBook =>
     progressOf(visitorOf(request).person.id)
   /** For changes whose size the page decides. Learners share the disk with their class. */
@@ -56,12 +54,9 @@ export function progressRoutes(app: FastifyInstance, context: ServerContext): vo
 
   const bodyLimit = SERVER_LIMITS.progressFileBytes
   app.post('/api/progress/import', { ...ALLOW.anyone, bodyLimit }, (request) => {
-    const { person } = visitorOf(request)
-    if (person.role === 'learner') imports.count(person.id)
-    const progress = progressWithRoom(request)
-    const file = parseProgressFile(request.body)
-    logImport(classSources, person, file.labs)
-    return progress.merge(file)
+    const { id, role } = visitorOf(request).person
+    if (role === 'learner') imports.count(id)
+    return progressWithRoom(request).merge(parseProgressFile(request.body))
   })
 
   app.post('/api/progress/reset', ALLOW.anyone, (request) => {

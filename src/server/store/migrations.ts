@@ -197,7 +197,8 @@ export const MIGRATIONS: readonly string[] = [
   ) STRICT;
 
   ALTER TABLE lab_results ADD COLUMN checked_score REAL NOT NULL DEFAULT 0;
-  UPDATE lab_results SET checked_score = score
+  ALTER TABLE lab_results ADD COLUMN checked_max REAL NOT NULL DEFAULT 0;
+  UPDATE lab_results SET checked_score = score, checked_max = max
   WHERE person NOT IN (SELECT id FROM people WHERE report IS NOT NULL);
   `,
   `

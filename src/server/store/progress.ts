@@ -1,6 +1,7 @@
 /** The progress of each person: lessons read, labs solved and questions answered. */
 import type { DatabaseSync } from 'node:sqlite'
 import { HalabError } from '../../errors.ts'
+import type { CheckedScore } from '../../wire/class-api.ts'
 import type { Results, TaskResult } from '../../wire/results.ts'
 import type {
   AnswerProgress,
@@ -14,12 +15,14 @@ import type {
   SolutionProgress,
 } from '../../wire/server-api.ts'
 import { SERVER_LIMITS } from '../limits.ts'
+import { checkedScores } from './checked.ts'
 import { type Store, inTransaction } from './database.ts'
 import { mergeFile } from './merge.ts'
 import { type Achievement, type OnRecorded, recorded, withNewAchievements } from './recorded.ts'
 
 export interface ProgressBook {
   read(): Progress
+  checked(): readonly CheckedScore[]
   /**
    * Records that a lesson was opened (`seen`) or finished (`done`). Stores when this happened for the first time, and
    * when the lesson was last opened.
@@ -56,10 +59,11 @@ const DONE = 'SELECT 1 FROM lessons WHERE person = ? AND id = ? AND done_at IS N
  * `checked_score` is the best score that this server has graded. It can rise while `score` does not, if a better result
  * was imported.
  */
-const SCORE = `INSERT INTO lab_results (person, lab, score, checked_score, max, at)
-  VALUES (?, ?, ?, ?, ?, ?)
+const SCORE = `INSERT INTO lab_results (person, lab, score, checked_score, max, checked_max, at)
+  VALUES (:person, :lab, :score, :score, :max, :max, :time)
   ON CONFLICT (person, lab) DO UPDATE SET
     checked_score = excluded.score,
+    checked_max = excluded.max,
     score = MAX(score, excluded.score),
     max = IIF(excluded.score > score, excluded.max, max),
     at = IIF(excluded.score > score, excluded.at, at)
@@ -111,7 +115,7 @@ export function createProgressBook(
     time: string,
   ): readonly Achievement[] => {
     if (score <= 0) return []
-    const { changes } = database.prepare(SCORE).run(person, lab, score, score, max, time)
+    const { changes } = database.prepare(SCORE).run({ person, lab, score, max, time })
     return changes > 0 ? [{ type: 'score', lab, score, max, at: time }] : []
   }
 
@@ -140,6 +144,7 @@ export function createProgressBook(
         ...(store.unwritten && { unwritten: store.unwritten }),
       }
     },
+    checked: () => store.with((database) => checkedScores(database, person)),
     lesson(id, state) {
       // A learner who finishes a lesson is already on the next one, so only `seen` changes the time at which the lesson
       // was last opened.

@@ -1,7 +1,9 @@
 /** Collects the results of a class. */
+import type { CheckedScore } from '../../../wire/class-api.ts'
+import type { GradebookResult } from '../../../wire/gradebook.ts'
+import type { LabProgress } from '../../../wire/server-api.ts'
 import type { ClassRecord } from '../records.ts'
 import type { ClassSources } from '../state.ts'
-import { importsIn } from './imported.ts'
 import type { Entry, Sheet } from './sheet.ts'
 
 export interface ClassSheet extends Sheet {
@@ -10,11 +12,10 @@ export interface ClassSheet extends Sheet {
 
 /** The labs of the class, and one entry for each learner, in the order of their seats. */
 export function classSheet(
-  { book, course, progressOf }: ClassSources,
+  { book, course, progressOf, checkedOf }: ClassSources,
   { id, lessons }: ClassRecord,
 ): ClassSheet {
   const roster = book.rosterSize(id) === null ? null : book.roster(id)
-  const wasImported = importsIn(book, id)
   const entries = book
     .learners(id)
     .toSorted((a, b) => (a.seat ?? 0) - (b.seat ?? 0))
@@ -22,11 +23,26 @@ export function classSheet(
       name: member.name,
       listed: member.roster === null ? undefined : roster?.[member.roster],
       hasOwnMachine: member.report !== null,
-      results: (member.report?.progress ?? progressOf(member.id)).labs.map((result) => ({
-        ...result,
-        selfReported: member.report !== null || wasImported(member.id, result.lab),
-      })),
+      results: resultsOf(
+        (member.report?.progress ?? progressOf(member.id)).labs,
+        checkedOf(member.id),
+      ),
     }))
   const ofClass = course.filter((lesson) => lessons.length === 0 || lessons.includes(lesson.id))
   return { labs: [...new Set(ofClass.flatMap(({ lab }) => lab ?? []))], roster, entries }
+}
+
+/** If the best result of a lab is not the one that was checked, the lab has both, and the best one comes first. */
+function resultsOf(
+  best: readonly LabProgress[],
+  checked: readonly CheckedScore[],
+): readonly GradebookResult[] {
+  return best.flatMap((result) => {
+    const own = checked.find(({ lab }) => lab === result.lab)
+    const isChecked = own?.score === result.score && own.max === result.max
+    return [
+      ...(isChecked ? [] : [{ ...result, selfReported: true }]),
+      ...(own ? [{ ...result, ...own, selfReported: false }] : []),
+    ]
+  })
 }

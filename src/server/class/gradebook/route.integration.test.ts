@@ -52,20 +52,31 @@ test('results from an own machine or from an imported file count only on request
   expect((await ask({ format: 'csv' }, await comeBack(invited.json['code']))).status).toBe(403)
 })
 
-test('a checked result stays checked when its learner imports it, but not if the file was changed', async () => {
-  await using own = await serverWith({ id: 'etcd/quorum', lab: 'etcd-quorum' })
-  const owner = await own.logIn()
+test('an imported file cannot change a checked result, even after the class has moved', async () => {
+  const lesson = { id: 'etcd/quorum', lab: 'etcd-quorum' }
+  await using here = await serverWith(lesson)
+  await using there = await serverWith(lesson)
+  const [owner, newOwner] = [await here.logIn(), await there.logIn()]
   const file = await readFile(new URL('../fixtures/class-1.json', import.meta.url), 'utf8')
-  await own.api(owner, 'POST', '/api/class/import', JSON.parse(file) as object)
-  const { json: code } = await own.api(owner, 'POST', '/api/class/seats/1/return', {})
-  const ann = cookieOf(await own.api('', 'POST', '/api/join/return', code))
-  const countedAfter = async (score: number, max: number) => {
-    const labs = [{ lab: 'etcd-quorum', score, max, at: '2026-01-01T00:00:00.000Z' }]
-    const { status } = await own.api(ann, 'POST', '/api/progress/import', { ...progress, labs })
+  await here.api(owner, 'POST', '/api/class/import', JSON.parse(file) as object)
+  const { json: code } = await here.api(owner, 'POST', '/api/class/seats/1/return', {})
+  const ann = cookieOf(await here.api('', 'POST', '/api/join/return', code))
+  const gradebook = async (server: typeof here, cookie: string, selfReported = 'omit') =>
+    (await server.api(cookie, 'POST', '/api/class/gradebook', { format: 'csv', selfReported }))
+      .json['content']
+  const checked = await gradebook(here, owner)
+  expect(checked).toMatch(/Ann.*,3,/)
+
+  for (const points of [3, 4]) {
+    const labs = [
+      { lab: 'etcd-quorum', score: points, max: points, at: '2026-01-01T00:00:00.000Z' },
+    ]
+    const { status } = await here.api(ann, 'POST', '/api/progress/import', { ...progress, labs })
     expect(status).toBe(200)
-    return (await own.api(owner, 'POST', '/api/class/gradebook', { format: 'csv' })).json['people']
+    expect(await gradebook(here, owner)).toBe(checked)
   }
-  expect([await countedAfter(3, 5), await countedAfter(1, 1), await countedAfter(3, 3)]).toEqual([
-    1, 1, 0,
-  ])
+  const moved = await here.api(owner, 'GET', '/api/class/export')
+  await there.api(newOwner, 'POST', '/api/class/import', moved.json)
+  expect(await gradebook(there, newOwner)).toBe(checked)
+  expect(await gradebook(there, newOwner, 'count')).toMatch(/Ann.*,5,self-reported/)
 })
