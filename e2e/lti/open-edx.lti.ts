@@ -122,6 +122,8 @@ test('a learner gets a seat, and the teacher sees who has come', async ({ page, 
   const ann = await launch(await anotherBrowser(browser), 'user=u-7&name=Ann')
   await expect(ann.getByRole('heading', { level: 1 })).toHaveText('Welcome')
   await expect(members).toContainText('Not here yet: 29.')
+  await expect(members.getByRole('listitem')).toHaveCount(29)
+  await expect(members).not.toContainText('Learner 7')
   await review(teacher, 'class')
 })
 
@@ -190,7 +192,7 @@ test('a learner’s score rises with each passed task', async ({ page }) => {
   await type(ann, 'kubectl create configmap first-steps --from-literal=from=workstation')
   await expectPassed(ann, 'use-kubectl')
   await expectGrades(1)
-  await type(ann, 'lab fault kill cp-1/kube-scheduler')
+  await type(ann, 'lab kill cp-2/kube-scheduler')
   await expectPassed(ann, 'kill-and-return')
   await expectGrades(1, 2)
 })

@@ -80,7 +80,7 @@ from django.http import HttpResponse, JsonResponse
 from django.urls import include, path
 from lti_consumer.api import get_lti_1p3_launch_start_url
 from lti_consumer.data import Lti1p3LaunchData
-from lti_consumer.models import LtiConfiguration, LtiDlContentItem
+from lti_consumer.models import CourseAllowPIISharingInLTIFlag, LtiConfiguration, LtiDlContentItem
 from lti_consumer.plugin.views import LtiNrpsContextMembershipViewSet
 from opaque_keys.edx.keys import UsageKey
 
@@ -102,6 +102,7 @@ configuration = LtiConfiguration.objects.create(
     lti_advantage_deep_linking_launch_url=LAUNCH,
 )
 configuration.refresh_from_db()
+CourseAllowPIISharingInLTIFlag.objects.create(course_id=configuration.location.course_key, enabled=True)
 passport = configuration.lti_1p3_passport
 passport.lti_1p3_tool_keyset_url = f"{TOOL}/lti/jwks"
 passport.save()
