@@ -96,6 +96,19 @@ test('an item that always fails waits longer each time, stops no other, and beco
   expect(outbox.state(null)).toMatchObject({ overdue: 1, items: [{ overdue: true, tries: 9 }] })
 })
 
+test('items that always fail stop no other, however many they are', async () => {
+  const { outbox, progressOf, pass } = openOutbox()
+  const tried = sendScores(outbox, ({ person }) =>
+    person === 'ben' ? DELIVERED : { outcome: 'later', reason: 'It failed.' },
+  )
+  // Each failure holds the destination for a minute, so one of these is always due.
+  for (let n = 0; n < 70; n += 1) progressOf(`p${n}`).results(tour(1))
+  await pass(90)
+  progressOf('ben').results(tour(1))
+  await pass(1)
+  expect(tried.filter(({ person }) => person === 'ben')).toHaveLength(1)
+})
+
 test('a refused item stays with its reason until somebody tries again', async () => {
   const { outbox, progressOf, pass } = openOutbox()
   const answers: Delivery[] = [{ outcome: 'refused', reason: 'Ann is not enrolled.' }]

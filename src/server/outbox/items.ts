@@ -65,7 +65,10 @@ export function waitingDestinations(
 
 export type DueItem = Item & { readonly key: string }
 
-/** The oldest item of a destination that is due. */
+/**
+ * The next item of a destination that is due: the oldest of those that have failed least often. Each failure holds the
+ * destination for a minute, so sixty older items that always fail would otherwise stop all newer ones.
+ */
 export function dueItem(
   database: DatabaseSync,
   { kind, destination }: Destination,
@@ -75,7 +78,7 @@ export function dueItem(
     .prepare(
       `SELECT id, key, class AS classId, person, label, payload, tries, delivered FROM outbox
        WHERE state = 'waiting' AND ${OF_DESTINATION} AND due_at <= :now
-       ORDER BY queued_at, rowid LIMIT 1`,
+       ORDER BY tries, queued_at, rowid LIMIT 1`,
     )
     .get({ kind, destination, now }) as DueRow | undefined
   if (!row) return undefined

@@ -5,7 +5,7 @@ import type { RecordedResult } from '../store/recorded.ts'
 export interface NewItem {
   /** The name under which the sender was registered. */
   readonly kind: string
-  /** An id that the sender understands. The items of one destination are sent one at a time, oldest first. */
+  /** An id that the sender understands. The items of one destination are sent one at a time. */
   readonly destination: string
   /**
    * An item replaces the one with the same kind, destination and key, so that the newest wins. An item without a key

@@ -183,7 +183,7 @@ export const MIGRATIONS: readonly string[] = [
     delivered TEXT,
     PRIMARY KEY (kind, destination, key)
   ) STRICT;
-  CREATE INDEX outbox_by_state ON outbox (state, kind, destination, queued_at);
+  CREATE INDEX outbox_by_state ON outbox (state, kind, destination, tries, queued_at);
   CREATE INDEX outbox_by_person ON outbox (person, kind, destination);
   CREATE TABLE destinations (
     id TEXT PRIMARY KEY,
