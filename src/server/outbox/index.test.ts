@@ -109,6 +109,15 @@ test('items that always fail stop no other, however many they are', async () => 
   expect(tried.filter(({ person }) => person === 'ben')).toHaveLength(1)
 })
 
+test('an old result that was just imported is not overdue', () => {
+  const { outbox, progressOf, now } = openOutbox()
+  sendScores(outbox, () => DELIVERED)
+  const ann = progressOf('ann')
+  const labs = [{ ...tour(2), at: new Date(now() - 2 * OUTBOX_LIMITS.overdueMs).toISOString() }]
+  ann.merge(progressFile({ ...ann.read(), labs }, new Date(now())))
+  expect(outbox.state(null)).toMatchObject({ waiting: 1, overdue: 0 })
+})
+
 test('a refused item stays with its reason until somebody tries again', async () => {
   const { outbox, progressOf, pass } = openOutbox()
   const answers: Delivery[] = [{ outcome: 'refused', reason: 'Ann is not enrolled.' }]

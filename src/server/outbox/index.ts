@@ -39,7 +39,7 @@ export function createOutbox(sources: CourierSources): Outbox {
 
   const put = (database: DatabaseSync, items: readonly NewItem[], at: string) => {
     for (const item of items) {
-      if (putItem(database, item, at) || overfull.has(item.person)) continue
+      if (putItem(database, item, at, nowText()) || overfull.has(item.person)) continue
       overfull.add(item.person)
       const message = `The person ${item.person} has too many items in the outbox`
       warn(new HalabError('outbox-full', message), 'result not queued')

@@ -10,15 +10,18 @@ const OF_DESTINATION = 'kind = :kind AND destination = :destination'
 /** A newer item keeps `held_until`, because the destination has asked for that pause, and `delivered`. */
 const PUT = `
   INSERT INTO outbox (kind, destination, key, id, class, person, label, payload, state, queued_at, due_at, held_until, tries)
-  VALUES (:kind, :destination, :key, :id, :classId, :person, :label, :payload, 'waiting', :at, :at, '', 0)
+  VALUES (:kind, :destination, :key, :id, :classId, :person, :label, :payload, 'waiting', :now, :at, '', 0)
   ON CONFLICT (kind, destination, key) DO UPDATE SET
     id = excluded.id, class = excluded.class, person = excluded.person, label = excluded.label,
     payload = excluded.payload, state = 'waiting', queued_at = excluded.queued_at, due_at = excluded.due_at,
     tries = 0, reason = NULL
   WHERE excluded.id != id`
 
-/** Queues an item. Returns false if its person already has too many for this destination. */
-export function putItem(database: DatabaseSync, item: NewItem, at: string): boolean {
+/**
+ * Queues an item. `at` is the time of its result, which is long before `now` if that was imported. Returns false if its
+ * person already has too many for this destination.
+ */
+export function putItem(database: DatabaseSync, item: NewItem, at: string, now: string): boolean {
   const { kind, destination, classId, person, label } = item
   const payload = JSON.stringify(item.payload)
   const id = uuidOf([kind, destination, item.key, person, at, payload])
@@ -31,7 +34,7 @@ export function putItem(database: DatabaseSync, item: NewItem, at: string): bool
     .get({ person, kind, destination })
   const isFull = Number(others?.['n']) >= OUTBOX_LIMITS.itemsPerPerson
   if (isFull && latestPayload(database, { kind, destination, key }) === undefined) return false
-  database.prepare(PUT).run({ kind, destination, key, id, classId, person, label, payload, at })
+  database.prepare(PUT).run({ kind, destination, key, id, classId, person, label, payload, at, now })
   return true
 }
 
