@@ -99,8 +99,14 @@ test('a grade whose answer was lost is not entered twice, and a forgotten access
   expect([grades(), outbox.state(classId).items]).toEqual([['u-ann 1'], []])
 })
 
-test('a grade arrives although the platform has a lower one with a later time', async () => {
+test.each([
+  ['shows it', undefined],
+  ['refuses to show it', [400]],
+  ['redirects the request for it', [301]],
+  ['shows it in another format', [200, { results: [] }]],
+] as const)('a grade replaces one with a later time if the platform %s', async (_, results) => {
   const { lms, launch, pass, grades, now } = await startCourse()
+  lms.results = results
   const timestamp = new Date(now() + 30_000).toISOString()
   lms.scores.push({ column: '1', userId: 'u-ann', scoreGiven: 1, scoreMaximum: 3, timestamp })
   const { progress } = await launch()

@@ -1,6 +1,6 @@
 /** Delivers a grade from the outbox to a platform's gradebook (Assignment and Grade Services). */
 import { z } from 'zod'
-import { isHalabError } from '../../errors.ts'
+import { type HalabError, isHalabError } from '../../errors.ts'
 import type { Platform } from '../../wire/lti-api.ts'
 import { deliveryOf } from '../outbox/delivery.ts'
 import type { Delivery, Item, Sender } from '../outbox/index.ts'
@@ -84,7 +84,7 @@ async function sendGrade(call: Call, item: Item, nowMs: number): Promise<Platfor
   // Each try has the same time, so that the platform recognises a grade whose answer was lost.
   const answer = await post(grade.timestamp)
   if (!isConflict(answer)) return answer
-  if (await hasGrade(call, column, grade)) return null
+  if (await hasGrade(call, column, grade, nowMs)) return null
   if (item.tries === 0) return answer
   // The platform has another grade with a later time, e.g. because it dates grades by their arrival.
   const laterMs = Math.max(nowMs, Date.parse(grade.timestamp) + LTI_LIMITS.scoreGapMs)
@@ -131,18 +131,28 @@ async function findColumn(call: Call, { service, lab, title, points }: Grade): P
   return readAnswer(COLUMN, made, 'a new column in the gradebook').id
 }
 
-/** Whether the gradebook shows this grade. False if halab may not read it. */
-async function hasGrade(call: Call, column: string, grade: Grade): Promise<boolean> {
+/** Whether the gradebook shows this grade. False if halab cannot read it, so that the grade is sent again. */
+async function hasGrade(call: Call, column: string, grade: Grade, nowMs: number): Promise<boolean> {
   if (!grade.service.scope.includes(SCOPE.results)) return false
   const url = below(column, 'results')
   url.searchParams.set('user_id', grade.subject)
   const headers = { accept: `${MEDIA}.v2.resultcontainer+json` }
-  const answer = await call(SCOPE.results, { url: url.href, headers })
-  if ([401, 403, 404].includes(answer.status)) return false
-  return readAnswer(RESULTS, answer, 'the learner’s grade').some(
+  const results = await call(SCOPE.results, { url: url.href, headers })
+    .then((answer) => readAnswer(RESULTS, answer, 'the learner’s grade'))
+    .catch((error: unknown) => {
+      if (isHalabError(error) && !isPassing(error, nowMs)) return []
+      throw error
+    })
+  return results.some(
     ({ userId, resultScore = NaN, resultMaximum = 1 }) =>
       userId === grade.subject &&
       Math.abs(resultScore / resultMaximum - grade.score / grade.points) <
         LTI_LIMITS.sameGradeShare,
   )
 }
+
+/** Whether a request has failed only because the platform is down or busy. */
+const isPassing = ({ code, cause }: HalabError, nowMs: number): boolean =>
+  code === 'platform-refused'
+    ? deliveryOf(cause as PlatformAnswer, 'The platform', nowMs).outcome === 'later'
+    : code === 'platform-unreachable'

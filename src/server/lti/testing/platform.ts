@@ -34,6 +34,8 @@ export async function startPlatform(tool: string) {
     /** The scores that the gradebook has taken, in order. */
     scores: [] as (Score & { readonly column: string })[],
     columns: [] as { readonly id: string }[],
+    /** If set, this is the answer to each request for a learner's grade. */
+    results: undefined as Reply | undefined,
     /** The pages of the list of members. */
     members: [[]] as object[][],
     /** The scope of each valid access token. */
@@ -77,7 +79,7 @@ export async function startPlatform(tool: string) {
       case 'GET /results': {
         const score = latest(column, searchParams.get('user_id'))
         const { userId, scoreGiven: resultScore, scoreMaximum: resultMaximum } = score ?? {}
-        return [200, score ? [{ userId, resultScore, resultMaximum }] : []]
+        return state.results ?? [200, score ? [{ userId, resultScore, resultMaximum }] : []]
       }
       case 'GET /columns':
         return [200, state.columns]
