@@ -49,6 +49,8 @@ export function enter(sources: EntrySources, platform: Platform, launch: LinkLau
   const known = account && classes.member(account.person)
   // The platform decides the role at each launch. A guest gets a seat at most.
   const role = subject === undefined ? 'learner' : roleOf(roles)
+  // Open sockets were admitted under the old role. They end even if the person gets no seat.
+  if (known && known.role !== role) logOut(known.id)
   const seat = role === 'learner' ? (known?.seat ?? nextSeat(classes, record)) : null
   const unnamed =
     seat === null ? 'Teacher' : `${subject === undefined ? 'Guest' : 'Learner'} ${seat}`
@@ -57,8 +59,6 @@ export function enter(sources: EntrySources, platform: Platform, launch: LinkLau
     ...{ role, seat, name: cleanName(launch.name) || (known?.name ?? unnamed) },
     ...(role !== 'learner' && { flag: null }),
   }
-  // Open sockets were admitted under the old role.
-  if (known && known.role !== role) logOut(known.id)
   classes.saveMember(member)
   if (subject !== undefined)
     courses.saveAccount(record.id, { person: member.id, subject, isGraded: isGraded(roles) })

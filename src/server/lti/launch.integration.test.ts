@@ -67,6 +67,14 @@ test('a teacher who has become a learner loses the sessions of the old role', as
   expect([await statusOf(before), await statusOf(after)]).toEqual([401, 403])
 })
 
+test('a teacher who has become a learner is logged out, even if no seat is free', async () => {
+  const { fixture, launch } = await startSchool()
+  const { session } = await launch(TEACHER)
+  await fixture.api(session, 'POST', '/api/class/change', { isLocked: true })
+  expect((await launch({ sub: TEACHER.sub })).refusal).toBe('class-locked')
+  expect((await fixture.api(session, 'GET', '/api/class')).status).toBe(401)
+})
+
 test('courses are open beside each other and beside a class with a code', async () => {
   const { fixture, launch, owner } = await startSchool()
   const first = await launch(TEACHER)
