@@ -48,6 +48,7 @@ test('a platform is added, listed and removed', async () => {
 
 test.each([
   ['add --client-id 1', '--client-id needs a kind and an address'],
+  ['add --dynamic --deployment 7 --shared-user', 'does not work with --dynamic'],
   ['add moodle http://school.example --client-id 1', 'begins with https://'],
   ['add openedx https://school.example --client-id 1', 'Access token URL (--token-url)'],
   ['remove 1234', '`halab lti list` shows the platforms'],

@@ -35,6 +35,10 @@ export async function addPlatform(options: AddOptions, io: Io): Promise<number> 
     throw new HalabError('usage', '--client-id needs a kind and an address, and no --dynamic', {
       hint: 'For example: halab lti add moodle https://moodle.example.org --client-id ID',
     })
+  if (dynamic && deployments)
+    throw new HalabError('usage', '--deployment does not work with --dynamic', {
+      hint: 'To allow only certain deployments, register the platform with --client-id.',
+    })
   const server = await connectServer()
   const { origin } = await server.get<LtiSetup>('/api/lti')
   if (dynamic) await invite(server, { privateNetwork, sharedUser }, io)
