@@ -61,7 +61,7 @@ export async function changeDestination(
   }
   const server = await connectSending(options)
   const changed = await server.post<DestinationListing>(pathOf(name, 'change'), change)
-  const next = `${commandFor('retry', options)} sends again what was refused.`
+  const next = `${commandFor('retry', options)} resends what was refused.`
   return report(changed, `${sentence(changed)} ${next}`, io)
 }
 

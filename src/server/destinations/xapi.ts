@@ -5,7 +5,7 @@ import { request } from '../outbox/request.ts'
 import type { Protocol } from './protocol.ts'
 import { statementOf, testStatement } from './statement.ts'
 
-const WHO = 'The record store'
+const NAME = 'The record store'
 
 export const XAPI: Protocol = {
   requireSecret(secret) {
@@ -30,12 +30,12 @@ export const XAPI: Protocol = {
       body: JSON.stringify([statement]),
       signal,
     })
-    if (answer.status !== 409) return deliveryOf(answer, WHO, nowMs)
+    if (answer.status !== 409) return deliveryOf(answer, NAME, nowMs)
     // The store says that it already has this id, so the answer to an earlier try was lost. Where halab may read
     // statements, it checks that.
     url.searchParams.set('statementId', id)
     const { status } = await request(url.href, { method: 'GET', headers, signal })
     const isThere = [200, 401, 403].includes(status)
-    return isThere ? { outcome: 'delivered' } : deliveryOf(answer, WHO, nowMs)
+    return isThere ? { outcome: 'delivered' } : deliveryOf(answer, NAME, nowMs)
   },
 }

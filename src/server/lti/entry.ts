@@ -33,7 +33,7 @@ export function requireDeployment(platforms: Platforms, platform: Platform, laun
     {
       hint: platform.learnsDeployments
         ? 'A teacher of the course has to open this link once.'
-        : 'The person who runs halab has to add this deployment with `halab lti add --deployment`.',
+        : 'The person who runs halab has to register the platform again, and name this deployment and all earlier ones with `--deployment`.',
     },
   )
 }

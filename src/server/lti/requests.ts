@@ -120,7 +120,7 @@ export function quote(text: string): string {
     .toWellFormed()
 }
 
-/** Only the standard errors of OAuth are quoted: nobody must be able to read through halab what its server can reach. */
+/** Only the standard errors of OAuth are quoted, so that halab cannot be used to read what its server can reach. */
 function statusWords({ status, text }: PlatformAnswer): string {
   const error = /\b(invalid_(client|grant|request|scope)|unauthorized_client)\b/.exec(text)?.[0]
   return error ? `HTTP ${status}, ${error}` : `HTTP ${status}`

@@ -15,26 +15,29 @@ const REFUSALS: Readonly<Record<number, readonly [what: string, todo: string]>> 
 }
 
 /**
- * `who` begins the reason, e.g. `The record store`. The answer's body is never quoted: it may repeat a secret, and
+ * `name` begins the reason, e.g. `The record store`. The answer's body is never quoted: it may repeat a secret, and
  * instructors must not be able to read what the server can reach.
  */
 export function deliveryOf(
   { status, headers }: Pick<Answer, 'status' | 'headers'>,
-  who: string,
+  name: string,
   nowMs: number,
 ): Delivery {
   if (status >= 200 && status < 300) return { outcome: 'delivered' }
   if (status >= 500 || PASSING.has(status)) {
     const what = status >= 500 ? 'has a problem of its own' : 'is busy'
     const afterMs = retryAfterMs(headers.get('retry-after'), nowMs)
-    const reason = `${who} ${what} (HTTP ${status}).`
+    const reason = `${name} ${what} (HTTP ${status}).`
     return { outcome: 'later', reason, ...(afterMs !== undefined && { afterMs }) }
   }
   const [what, todo] =
     status < 400
       ? ['answered with a redirect, which halab does not follow', 'Use the final address']
       : (REFUSALS[status] ?? ['did not accept the result', 'Look for the cause in its log'])
-  return { outcome: 'refused', reason: `${who} ${what} (HTTP ${status}). ${todo}, then try again.` }
+  return {
+    outcome: 'refused',
+    reason: `${name} ${what} (HTTP ${status}). ${todo}, then try again.`,
+  }
 }
 
 /** An error of a try, such as `destination-unreachable`, as a reason. */

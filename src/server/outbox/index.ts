@@ -17,7 +17,7 @@ export type { RecordedResult } from '../store/recorded.ts'
 export type * from './types.ts'
 
 export interface Outbox extends Courier {
-  /** Says who sends the items of a kind. Items of a kind without a sender keep waiting. */
+  /** Sets the sender for the items of a kind. Items of a kind without a sender keep waiting. */
   register(kind: string, sender: Sender): void
   onResult(listener: ResultListener): void
   /** For the progress book: tells the listeners of a result, and queues their items. */

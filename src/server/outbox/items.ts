@@ -34,7 +34,9 @@ export function putItem(database: DatabaseSync, item: NewItem, at: string, now: 
     .get({ person, kind, destination })
   const isFull = Number(others?.['n']) >= OUTBOX_LIMITS.itemsPerPerson
   if (isFull && latestPayload(database, { kind, destination, key }) === undefined) return false
-  database.prepare(PUT).run({ kind, destination, key, id, classId, person, label, payload, at, now })
+  database
+    .prepare(PUT)
+    .run({ kind, destination, key, id, classId, person, label, payload, at, now })
   return true
 }
 

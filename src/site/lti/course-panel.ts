@@ -1,4 +1,4 @@
-/** In the class view of a platform's course: who of its members has not come yet, and which results it gets. */
+/** In the class view of a platform's course: which of its members have not come yet, and which results it gets. */
 import { errorBody } from '../../errors.ts'
 import type { ClassState } from '../../wire/class-api.ts'
 import type { CourseMembers, CourseSettings } from '../../wire/lti-api.ts'

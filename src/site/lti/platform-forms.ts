@@ -52,7 +52,7 @@ export function platformForm(origin: string, added: () => Promise<unknown>): HTM
     ...[el('h2', {}, 'Register a platform by hand'), field('Platform', kind), guide],
     field('Address of the platform', url),
     field('Client ID', clientId),
-    field('Deployment ID', deployment, 'Without one, halab accepts each that a teacher opens.'),
+    field('Deployment ID', deployment, 'Without one, halab accepts any that a teacher opens.'),
     needed,
     el('details', {}, el('summary', {}, 'Addresses that differ from the usual ones'), usual),
   ]

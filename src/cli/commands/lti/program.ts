@@ -25,7 +25,10 @@ export function addLtiCommands(command: AddCommand, io: Io, end: End): void {
     .addArgument(new Argument('[url]', 'address at which people open the platform'))
     .option('--dynamic', 'print a link with which the platform registers itself')
     .option('--client-id <id>', 'the id that the platform has given to halab')
-    .option('--deployment <id...>', 'the only deployments; by default each that a teacher opens')
+    .option(
+      '--deployment <id...>',
+      'allow only these deployments; by default any that a teacher opens',
+    )
     .option('--issuer <issuer>', 'the platform’s issuer, if it is not the usual one')
     .option('--auth-url <url>', 'its address for logins')
     .option('--token-url <url>', 'its address for access tokens')
