@@ -17,7 +17,7 @@ export type { RecordedResult } from '../store/recorded.ts'
 export type * from './types.ts'
 
 export interface Outbox extends Courier {
-  /** Says who sends the items of a kind. Items of a kind without a sender keep waiting. */
+  /** Sets the sender for the items of a kind. Items of a kind without a sender keep waiting. */
   register(kind: string, sender: Sender): void
   onResult(listener: ResultListener): void
   /** For the progress book: tells the listeners of a result, and queues their items. */
@@ -39,7 +39,7 @@ export function createOutbox(sources: CourierSources): Outbox {
 
   const put = (database: DatabaseSync, items: readonly NewItem[], at: string) => {
     for (const item of items) {
-      if (putItem(database, item, at) || overfull.has(item.person)) continue
+      if (putItem(database, item, at, nowText()) || overfull.has(item.person)) continue
       overfull.add(item.person)
       const message = `The person ${item.person} has too many items in the outbox`
       warn(new HalabError('outbox-full', message), 'result not queued')
