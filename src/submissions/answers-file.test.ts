@@ -6,6 +6,7 @@ import { GRADE_LIMITS } from './limits.ts'
 
 test.each([
   '# Ann\nversion = 1.10\n\nnodes=cp-1, cp-2\nopen =\n',
+  'Version = 1.10  # checked\nNODES = cp-1, cp-2\nopen = # later\n',
   'version: 1.10\nnodes: [cp-1, cp-2]\nopen:\n',
   '{"version": 1.10, "nodes": ["cp-1", "cp-2"], "open": ""}',
 ])('%j has two answers', (text) => {
@@ -15,6 +16,7 @@ test.each([
 test.each([
   ['no task', 'cp-1'],
   ['a line without a task', 'a = 1\ncp-1'],
+  ['two answers to a question', 'a = 1\na = 2'],
   ['an object', 'a: {b: 1}'],
   ['broken JSON', '{"a": '],
   ['a long answer', `a = ${'x'.repeat(1001)}`],

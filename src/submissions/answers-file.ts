@@ -5,6 +5,8 @@ import { ANSWER_CHARS, ANSWER_TOO_LONG } from '../wire/answers.ts'
 import { GRADE_LIMITS } from './limits.ts'
 
 const ASSIGNMENT = /^([\w-]+)\s*=(.*)$/s
+/** As in YAML and in a shell, a comment begins with `#` after a blank. */
+const COMMENT = /\s#.*/s
 
 /** Returns the answers by task, as they were written. Tasks without a value are left out. Throws `bad-answers`. */
 export function parseAnswers(text: string): ReadonlyMap<string, string> {
@@ -16,13 +18,20 @@ export function parseAnswers(text: string): ReadonlyMap<string, string> {
     .filter((line) => line !== '' && !line.startsWith('#'))
   const pairs = ASSIGNMENT.test(lines[0] ?? '') ? lines.map(assignmentOf) : yamlPairs(text)
   if (pairs.some(([, value]) => value.length > ANSWER_CHARS)) throw bad(ANSWER_TOO_LONG)
-  return new Map(pairs.filter(([, value]) => value !== ''))
+  const answers = new Map<string, string>()
+  for (const [name, value] of pairs.filter(([, each]) => each !== '')) {
+    // The ids of tasks are in lower case, but editors capitalise the first word of a line.
+    const task = name.toLowerCase()
+    if ((answers.get(task) ?? value) !== value) throw bad(`${task} has two different answers`)
+    answers.set(task, value)
+  }
+  return answers
 }
 
 function assignmentOf(line: string): [string, string] {
   const [, task, value = ''] = ASSIGNMENT.exec(line) ?? []
   if (task === undefined) throw bad(`this line has no task and value: ${line.slice(0, 60)}`)
-  return [task, value.trim()]
+  return [task, value.replace(COMMENT, '').trim()]
 }
 
 function yamlPairs(text: string): [string, string][] {
