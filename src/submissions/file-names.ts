@@ -8,10 +8,10 @@ export const isMainScriptName = (name: string): boolean =>
   /^(solution|run|main)(-\d+)?\.(ba)?sh(\.txt)?$/i.test(name)
 
 export const isAnswersName = (name: string): boolean =>
-  /^answers(-\d+)?(\.(txt|ya?ml|json))?$/i.test(name)
+  /^answers(-\d+)?(\.(txt|ya?ml|json))?(\.txt)?$/i.test(name)
 
 export const isManifestName = (name: string): boolean =>
-  /\.(ya?ml|json)$/i.test(name) && !isAnswersName(name) && !/^kustomization\./i.test(name)
+  /\.(ya?ml|json)(\.txt)?$/i.test(name) && !isAnswersName(name) && !/^kustomization\./i.test(name)
 
 export const isRecordingName = (name: string): boolean => /\.jsonl(\.gz)?$/i.test(name)
 

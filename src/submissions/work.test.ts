@@ -31,6 +31,8 @@ test.each<[Files, object]>([
     { manifests: ['a.yaml'] },
   ],
   [{ 'answers.yaml': 'a: 1' }, { manifests: [], answers: 'a: 1' }],
+  [{ 'answers.txt.txt': 'a = 1', 'a.yaml.txt': POD }, { manifests: ['a.yaml.txt'], answers: 'a = 1' }],
+  [{ answers: 'a = 1\rb = 2\r' }, { answers: 'a = 1\nb = 2\n' }],
   [{ 'run.jsonl.gz': 'x' }, { kind: 'recording' }],
   [{ 'run.jsonl.gz': 'x', 'a.sh': 'x' }, { kind: 'lab' }],
 ])('%j is %j', (files, expected) => {

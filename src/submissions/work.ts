@@ -85,8 +85,12 @@ function isText(file: SubmittedFile): boolean {
 function forLinux(file: SubmittedFile): SubmittedFile {
   const { content } = file
   const hasMark = /^(\xef\xbb\xbf|\xff\xfe)/.test(content.toString('latin1', 0, 3))
-  if (!hasMark && !content.includes('\r\n')) return file
-  return { ...file, content: Buffer.from(textOf(content)) }
+  if (!hasMark && !content.includes('\r')) return file
+  const text = textOf(content)
+  // Without any line feed, carriage returns are the line ends, and bash would see a single line.
+  const hasLineFeeds = text.includes('\n')
+  if (hasLineFeeds && !hasMark && !content.includes('\r\n')) return file
+  return { ...file, content: Buffer.from(hasLineFeeds ? text : text.replaceAll('\r', '\n')) }
 }
 
 function mainOf(scripts: readonly SubmittedFile[]): SubmittedFile | undefined {
