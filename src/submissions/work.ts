@@ -38,10 +38,7 @@ export function workOf(submitted: readonly SubmittedFile[]): Work {
   if (filled.length === 0) return { kind: 'empty' }
   const scripts = filled.filter(isScript)
   const script = mainOf(scripts)
-  const commands = Buffer.concat(scripts.map(({ content }) => content)).subarray(
-    0,
-    GRADE_LIMITS.searchedBytes,
-  )
+  const commands = commandsIn(scripts)
   const manifests = filled.filter(isManifest).filter((file) => !isNamedIn(commands, file))
   const recordings = filled.filter(isRecording)
   if (!script && manifests.length === 0 && recordings.length > 0)
@@ -110,11 +107,26 @@ function onlyRecording(recordings: readonly SubmittedFile[]): SubmittedFile {
   })
 }
 
+/** The text of the scripts without the lines that are comments. */
+function commandsIn(scripts: readonly SubmittedFile[]): string {
+  return scripts
+    .map(({ content }) => content.toString('utf8', 0, GRADE_LIMITS.searchedBytes))
+    .join('\n')
+    .slice(0, GRADE_LIMITS.searchedBytes)
+    .replace(/^[ \t]*#.*/gm, '')
+}
+
 /** A script that names a manifest or its folder decides itself when and where the manifest is used. */
-function isNamedIn(commands: Buffer, { path }: SubmittedFile): boolean {
+function isNamedIn(commands: string, { path }: SubmittedFile): boolean {
   const folder = dirname(path)
   const names = [basename(path), ...(folder === '.' ? [] : [`${folder}/`, `-f ${folder}`])]
-  return names.some((name) => commands.includes(name))
+  return names.some((name) => mentions(commands, name))
+}
+
+/** `web.yaml` does not mention `b.yaml`. */
+function mentions(commands: string, name: string): boolean {
+  const before = commands.split(name).slice(0, -1)
+  return before.some((text) => !/[\p{L}\p{N}_-]/u.test(text.slice(-1)))
 }
 
 function topmost(files: readonly SubmittedFile[]): SubmittedFile[] {
