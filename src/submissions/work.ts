@@ -48,17 +48,29 @@ export function workOf(submitted: readonly SubmittedFile[]): Work {
     throw new HalabError('nothing-to-run', `halab cannot run ${listed(filled)}.`, {
       hint: 'Submit a shell script (.sh), manifests (.yaml), a file named answers, or a recording.',
     })
+  const unused = filled.filter(
+    (file) =>
+      (isRecording(file) || isScript(file) || isAnswersName(basename(file.path))) &&
+      file !== script &&
+      file !== answers &&
+      !isNamedIn(commands, file),
+  )
   const converted = files.filter((file, at) => file !== submitted[at])
-  const message = `Windows line ends or encodings were converted in ${listed(converted)}.`
   return {
     kind: 'lab',
     files,
     script: script?.path ?? null,
     manifests: manifests.map(({ path }) => path),
     answers: answers?.content.toString() ?? null,
-    notes: converted.length > 0 ? [{ code: 'saved-on-windows', message }] : [],
+    notes: [
+      ...noteOn(converted, 'saved-on-windows', 'Windows line ends or encodings were converted in'),
+      ...noteOn(unused, 'files-not-used', 'halab did not run or judge'),
+    ],
   }
 }
+
+const noteOn = (files: readonly SubmittedFile[], code: string, words: string): GradeNote[] =>
+  files.length > 0 ? [{ code, message: `${words} ${listed(files)}.` }] : []
 
 const startOf = ({ content }: SubmittedFile): string => textOf(content.subarray(0, 200))
 
