@@ -18,7 +18,7 @@ export interface SubmittedFiles {
 
 /**
  * Zip files are unpacked where they are, but not zip files inside them. Folders that contain everything are left out of
- * the paths. Throws `too-big` before it reads the file that would exceed a limit, and `bad-zip`.
+ * the paths. Throws `too-big` before it reads the file that would exceed a limit, `bad-zip` and `same-name`.
  */
 export async function filesOf(entries: readonly Entry[]): Promise<SubmittedFiles> {
   const files = new Map<string, Buffer>()
@@ -41,7 +41,9 @@ export async function filesOf(entries: readonly Entry[]): Promise<SubmittedFiles
       for (const each of await entriesOf(await openZip(entry))) await add(each, above, 'zip')
     } else {
       used.bytes += entry.bytes
-      files.set(parts.join('/'), await entry.read())
+      const [path, content] = [parts.join('/'), await entry.read()]
+      if (files.get(path)?.equals(content) === false) throw sameName(path)
+      files.set(path, content)
     }
   }
 
@@ -62,4 +64,9 @@ function unwrapped(files: readonly SubmittedFile[]): readonly SubmittedFile[] {
 const tooBig = (what: string): HalabError =>
   new HalabError('too-big', `The submission has ${what}.`, {
     hint: 'Submit only the script and the files that it needs.',
+  })
+
+const sameName = (path: string): HalabError =>
+  new HalabError('same-name', `The submission has two different files named ${path}.`, {
+    hint: 'Submit only the version that counts.',
   })
