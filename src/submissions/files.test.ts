@@ -13,7 +13,7 @@ const unpack = (zip: Buffer) =>
 const pathsIn = async (zip: Buffer) => (await unpack(zip)).files.map(({ path }) => path)
 
 const CENTRAL_HEADER = 'PK\x01\x02'
-const [FLAGS_AT, SIZE_AT] = [8, 24]
+const [FLAGS_AT, CHECKSUM_AT, SIZE_AT] = [8, 16, 24]
 
 /** A zip file with one entry whose name is these bytes, and is not marked as UTF-8. */
 async function zipWithName(name: Buffer): Promise<Buffer> {
@@ -97,4 +97,10 @@ test('two versions of a file are refused, and two copies are not', async () => {
   }
   await expect(filesWith('new')).rejects.toMatchObject({ code: 'same-name' })
   expect((await filesWith('old')).files).toHaveLength(1)
+})
+
+test('a file that does not match its checksum is refused', async () => {
+  const zip = await zipOf({ 'a.sh': 'true' })
+  zip.writeUInt32LE(1, zip.indexOf(CENTRAL_HEADER) + CHECKSUM_AT)
+  await expect(unpack(zip)).rejects.toMatchObject({ code: 'bad-zip' })
 })

@@ -1,6 +1,7 @@
 /** Reads a zip file as a folder. Nothing is written to the disk, and a file is unpacked only when it is read. */
 import { isUtf8 } from 'node:buffer'
 import { buffer } from 'node:stream/consumers'
+import { crc32 } from 'node:zlib'
 import yauzl from 'yauzl'
 import { HalabError, isHalabError } from '../errors.ts'
 import type { Entry, FileEntry, FolderEntry } from './entry.ts'
@@ -19,7 +20,7 @@ interface Listed {
 export const isZip = (entry: Entry): entry is FileEntry =>
   entry.kind === 'file' && /\.zip$/i.test(entry.name)
 
-/** Throws `bad-zip` and `too-big`. Reading a file throws `bad-zip` if it is larger than the zip file claims. */
+/** Throws `bad-zip` and `too-big`. Reading a file throws `bad-zip` if its size or checksum is wrong. */
 export async function openZip(file: FileEntry): Promise<FolderEntry> {
   const { name } = file
   const bytes = await file.read()
@@ -38,7 +39,12 @@ export async function openZip(file: FileEntry): Promise<FolderEntry> {
     return all
   })
   const read = (entry: yauzl.Entry) =>
-    orBadZip(name, async () => buffer(await zip.openReadStreamPromise(entry)))
+    orBadZip(name, async () => {
+      const content = await buffer(await zip.openReadStreamPromise(entry))
+      // yauzl does not compare checksums.
+      if (crc32(content) !== entry.crc32) throw badZip(`${name} is damaged: a checksum is wrong.`)
+      return content
+    })
   return folderOf(name, listed, read)
 }
 
