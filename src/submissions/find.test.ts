@@ -64,3 +64,14 @@ test('files of the teacher are listed as skipped, and a path that does not exist
     code: 'bad-work',
   })
 })
+
+test('a download inside another folder is not taken for the work of one learner', async () => {
+  const files = {
+    'Lab 3/Ann Lee_1_assignsubmission_file/solution.sh': 'a',
+    'Lab 3/Bo Kim_2_assignsubmission_file/b.sh': 'b',
+  }
+  expect(await found({ 'in.zip': await zipOf(files) }, ['in.zip'])).toEqual({
+    'Ann Lee_1': ['solution.sh'],
+    'Bo Kim_2': ['b.sh'],
+  })
+})

@@ -66,6 +66,12 @@ async function submissionsIn(
   if (!entries) return undefined
   const placed = entries.map((each) => ({ path: join(path, each.name), entry: each }))
   if (layout === 'each' || entries.some(({ name }) => lmsNameOf(name))) return placed
+  const [only, second] = placed
+  if (only?.entry.kind === 'folder' && !second) {
+    // Unpacking a download and packing it again puts a folder around it.
+    const below = await entriesOf(only.entry).catch(() => [])
+    if (below.some(({ name }) => lmsNameOf(name))) return submissionsIn(only, layout)
+  }
   // A learner's own zip file may have several scripts, and must not become several submissions.
   return entry.kind === 'folder' && (await hasSeveralWorks(entries)) ? placed : undefined
 }
