@@ -12,6 +12,7 @@ import { gradeAll, type Grading } from './grade-all.ts'
 import { gradesJunit } from './junit.ts'
 import { openKeptGrades } from './kept-grades.ts'
 import { GRADE_LIMITS } from './limits.ts'
+import { gradeOf } from './outcome.ts'
 import { type Files, folderWith } from './testing.ts'
 
 const lab = await loadLab(checkoutDir, 'failover-timing')
@@ -54,6 +55,7 @@ test('each submission that cannot be graded gets its own result', async () => {
     'd.jsonl': recording('tour'),
     'e.jsonl.gz': gzipSync(Buffer.alloc(GRADE_LIMITS.recordingBytes + 1), { level: 1 }),
     'f.jsonl': recording('failover-timing', { n: 2, ms: 1e300, kind: 'lab' }),
+    'g.jsonl': recording('failover-timing') + '\n'.repeat(GRADE_LIMITS.recordingLines),
   }
   expect(codesOf((await graded(files, state.path)).results)).toEqual([
     'a fail empty-submission',
@@ -62,6 +64,7 @@ test('each submission that cannot be graded gets its own result', async () => {
     'd error other-lab',
     'e error too-big',
     'f error bad-recording',
+    'g error too-big',
   ])
 })
 
@@ -127,4 +130,12 @@ test('names stay text in CSV and JUnit, an error has no points, and a recording 
   expect(xml).toContain('name="=1+1 &lt;b&gt;&quot;&amp;_7" tests="1" failures="1" errors="0"')
   expect(xml).toContain('<error type="nothing-to-run"')
   expect(xml).toContain('name="c (self-reported)" tests="5"')
+})
+
+test('long text from one submission cannot fill the report of all', () => {
+  const long = { code: 'x'.repeat(100_000), message: 'x'.repeat(100_000) }
+  const verdicts = [{ id: 'work-resumes', status: 'fail', points: 0, ...long }] as const
+  const problem = { status: 'error', ...long } as const
+  const grade = gradeOf({ verdicts, problem, notes: [long] }, lab.spec.tasks, 0)
+  expect(JSON.stringify(grade).length).toBeLessThan(7 * GRADE_LIMITS.messageChars)
 })

@@ -16,6 +16,10 @@ export const GRADE_LIMITS = {
   searchedBytes: MIB,
   /** A recording after gunzip. A lab writes at most 60 MiB of evidence per hour. */
   recordingBytes: 64 * MIB,
+  /** Lines of a recording. Real ones have over 100 bytes each, and millions of short ones would exhaust the memory. */
+  recordingLines: 1_000_000,
+  /** A message or code in a result. Recordings and file names come from learners, and all results share one report. */
+  messageChars: 4000,
   /** A lab has a handful of questions, and an answer has at most 1000 characters. */
   answersChars: 16_384,
   /** Default of `--timeout`. The author gate gives a solution 240 s. */

@@ -4,6 +4,7 @@ import type { Grade, GradedTask, GradeNote } from '../wire/grades.ts'
 import type { TaskSummary } from '../wire/lab.ts'
 import type { TaskResult } from '../wire/results.ts'
 import { counted } from '../words.ts'
+import { GRADE_LIMITS } from './limits.ts'
 
 export type TaskVerdict = Pick<TaskResult, 'id' | 'status' | 'code' | 'message' | 'points'>
 
@@ -24,23 +25,30 @@ export function gradeOf(outcome: Outcome, all: readonly TaskSummary[], ms: numbe
   const tasks = all.flatMap(({ id, title, points: max }): GradedTask[] => {
     const verdict = verdicts.find((each) => each.id === id)
     if (!verdict) return []
-    const { status, code, message, points } = verdict
-    return [{ id, title, status, code, message, points, max }]
+    const { status, points } = verdict
+    return [{ id, title, status, ...shortened(verdict), points, max }]
   })
   const hasPassed = tasks.length === all.length && tasks.every(({ status }) => status === 'pass')
-  const { status, code, message } = problem && !hasPassed ? problem : summaryOf(tasks)
+  const summary = problem && !hasPassed ? problem : summaryOf(tasks)
   const more = problem && hasPassed ? [{ code: problem.code, message: problem.message }] : []
   return {
-    ...{ status, code, message },
+    status: summary.status,
+    ...shortened(summary),
     score: tasks.reduce((sum, { points }) => sum + points, 0),
     max: all.reduce((sum, { points }) => sum + points, 0),
     selfReported: outcome.selfReported ?? false,
     tasks,
-    notes: [...notes, ...more],
+    notes: [...notes, ...more].map(shortened),
     ...{ script, output: stripVTControlCharacters(output), run },
     gradedAt: new Date().toISOString(),
     ms: Math.round(ms),
   }
+}
+
+function shortened({ code, message }: GradeNote): GradeNote {
+  const { messageChars } = GRADE_LIMITS
+  const cut = (text: string) => (text.length > messageChars ? `${text.slice(0, messageChars)}…` : text)
+  return { code: cut(code), message: cut(message) }
 }
 
 function summaryOf(tasks: readonly GradedTask[]): Pick<Grade, 'status' | 'code' | 'message'> {

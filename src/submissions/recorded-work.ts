@@ -16,7 +16,13 @@ export async function judgeRecording(
   lab: LoadedLab,
   { timeoutMs, signal }: { readonly timeoutMs: number; readonly signal: AbortSignal },
 ): Promise<Outcome> {
-  const { head, lines } = parseRecording(textOf(unpacked(file)))
+  const text = textOf(unpacked(file))
+  const { recordingLines } = GRADE_LIMITS
+  if (text.split('\n', recordingLines + 2).length > recordingLines + 1)
+    throw new HalabError('too-big', `${file.path} has more than ${recordingLines} lines.`, {
+      hint: 'Submit the recording of a shorter run.',
+    })
+  const { head, lines } = parseRecording(text)
   const { id } = lab.spec
   if (head.lab !== id)
     throw new HalabError('other-lab', `${file.path} is a run of ${head.lab.slice(0, 60)}.`, {
