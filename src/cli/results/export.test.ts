@@ -142,3 +142,13 @@ test('a report with any value in any place is read, or refused as bad-grades', (
   })
   fc.assert(property, { seed: 3, numRuns: 500 })
 })
+
+test('a user of Canvas who is in two downloads gets one line, with the better result', async () => {
+  const work = [3, 1].map((score) => ({
+    ...from('canvas', 'hillann', '31', score),
+    id: `download-${score}/hillann_31_90_a.sh`,
+  }))
+  const graded = await file('twice.json', reportText('tour', ...work))
+  const { stdout } = await exported('--format', 'canvas', '--lab', 'tour=T (9)', '--from', graded)
+  expect(importIntoCanvas(stdout, USERS)).toEqual({ '31: 9': 3 })
+})

@@ -30,9 +30,10 @@ export function gradedSheet(reports: readonly GradeReport[]): Omit<Sheet, 'roste
 
 const nameOf = ({ id, learner }: SubmissionResult): string => learner?.name || id
 
-/** What is the same in all submissions of a learner. Moodle's number is another one in each assignment. */
+/** What is the same in all submissions of a learner. Moodle's number differs in each assignment. */
 function keyOf(work: SubmissionResult, name: 'unique' | 'shared'): string {
-  const { lms = 'file' } = work.learner ?? {}
+  const { lms = 'file', id } = work.learner ?? {}
+  if (lms === 'canvas') return `${lms} ${id ?? work.id}`
   return `${lms} ${lms === 'moodle' && name === 'unique' ? nameOf(work) : work.id}`
 }
 
