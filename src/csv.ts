@@ -12,9 +12,12 @@ export const csvOf = (lines: readonly (readonly Cell[])[]): string =>
 export const looksLikeFormula = (text: string): boolean =>
   /^(\s*[=+\-@＝＋－＠]|[\t\r\n])/.test(text)
 
+/** Where a spreadsheet that separates by semicolons or tabs begins a new cell: it ignores our quotation marks. */
+const INNER_FORMULA = /(?<=[;\t\r\n])(?=[ "]*[=+\-@＝＋－＠])/g
+
 /** Text that looks like a formula gets an apostrophe in front. Quotation marks alone would not help. */
 function cellOf(value: Cell): string {
   if (typeof value === 'number') return String(value)
-  const text = looksLikeFormula(value) ? `'${value}` : value
+  const text = (looksLikeFormula(value) ? `'${value}` : value).replace(INNER_FORMULA, "'")
   return /[",;\t\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text
 }
