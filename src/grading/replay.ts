@@ -58,7 +58,7 @@ export async function replay(
       history.append(line)
     } catch (cause) {
       throw new HalabError('bad-recording', `Line ${line.n} of the evidence is not valid.`, {
-        hint: 'Submit the file as `halab record` has written it.',
+        hint: 'Submit the file exactly as `halab record` wrote it.',
         cause,
       })
     }

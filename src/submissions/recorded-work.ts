@@ -34,7 +34,7 @@ export async function judgeRecording(
     if (!limit.aborted) throw cause
     throw new HalabError(
       'timeout',
-      `${file.path} was not judged after ${duration(timeoutMs, 0)}.`,
+      `${file.path} could not be judged within ${duration(timeoutMs, 0)}.`,
       {
         hint: 'Grade it again with a longer --timeout.',
       },

@@ -5,7 +5,7 @@ import { textOf } from '../../text-file.ts'
 import type { GradeReport } from '../../wire/grades.ts'
 
 const VERSION = 1
-const HINT = 'Use the file that `halab grade LAB WORK --json > FILE` has written.'
+const HINT = 'Use the file that `halab grade LAB WORK --json > FILE` wrote.'
 
 const status = z.enum(['pass', 'fail', 'error'])
 const points = z.number().min(0)
