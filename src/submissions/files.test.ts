@@ -91,7 +91,10 @@ test('a zip file with any damage is read or refused, and no path leaves the fold
 
 test('two versions of a file are refused, and two copies are not', async () => {
   const filesWith = async (loose: string) => {
-    await using folder = await folderWith({ 'a.sh': loose, 'old.zip': await zipOf({ 'a.sh': 'old' }) })
+    await using folder = await folderWith({
+      'a.sh': loose,
+      'old.zip': await zipOf({ 'a.sh': 'old' }),
+    })
     const entry = await entryAt(folder.path)
     return await filesOf([entry])
   }

@@ -47,7 +47,8 @@ export function gradeOf(outcome: Outcome, all: readonly TaskSummary[], ms: numbe
 
 function shortened({ code, message }: GradeNote): GradeNote {
   const { messageChars } = GRADE_LIMITS
-  const cut = (text: string) => (text.length > messageChars ? `${text.slice(0, messageChars)}…` : text)
+  const cut = (text: string) =>
+    text.length > messageChars ? `${text.slice(0, messageChars)}…` : text
   return { code: cut(code), message: cut(message) }
 }
 

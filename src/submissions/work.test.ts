@@ -31,9 +31,15 @@ test.each<[Files, object]>([
     { manifests: ['a.yaml'] },
   ],
   [{ 'a.sh': '# web.yaml has the Pod\nk get pods', 'web.yaml': POD }, { manifests: ['web.yaml'] }],
-  [{ 'a.sh': 'k apply -f my-web.yaml', 'my-web.yaml': POD, 'web.yaml': POD }, { manifests: ['web.yaml'] }],
+  [
+    { 'a.sh': 'k apply -f my-web.yaml', 'my-web.yaml': POD, 'web.yaml': POD },
+    { manifests: ['web.yaml'] },
+  ],
   [{ 'answers.yaml': 'a: 1' }, { manifests: [], answers: 'a: 1' }],
-  [{ 'answers.txt.txt': 'a = 1', 'a.yaml.txt': POD }, { manifests: ['a.yaml.txt'], answers: 'a = 1' }],
+  [
+    { 'answers.txt.txt': 'a = 1', 'a.yaml.txt': POD },
+    { manifests: ['a.yaml.txt'], answers: 'a = 1' },
+  ],
   [{ answers: 'a = 1\rb = 2\r' }, { answers: 'a = 1\nb = 2\n' }],
   [{ 'run.jsonl.gz': 'x' }, { kind: 'recording' }],
   [{ 'run.jsonl.gz': 'x', 'a.sh': 'x' }, { kind: 'lab' }],

@@ -28,7 +28,9 @@ export function renderReport({ submissions, skipped }: GradeReport, stream: Outp
   return [
     ...submissions.map((each) => detailsOf(each, stream)),
     ...(submissions.length > 1 ? [table(submissions.map((each) => rowOf(each, stream)))] : []),
-    ...(skipped.length > 0 ? [`Skipped, because they are not submissions: ${inert(skipped.join(', '))}`] : []),
+    ...(skipped.length > 0
+      ? [`Skipped, because they are not submissions: ${inert(skipped.join(', '))}`]
+      : []),
     paint(stream, 'bold', totals),
   ].join('\n\n')
 }
