@@ -30,7 +30,17 @@ test.each<[Files, object]>([
     },
     { manifests: ['a.yaml'] },
   ],
+  [{ 'a.sh': '# web.yaml has the Pod\nk get pods', 'web.yaml': POD }, { manifests: ['web.yaml'] }],
+  [
+    { 'a.sh': 'k apply -f my-web.yaml', 'my-web.yaml': POD, 'web.yaml': POD },
+    { manifests: ['web.yaml'] },
+  ],
   [{ 'answers.yaml': 'a: 1' }, { manifests: [], answers: 'a: 1' }],
+  [
+    { 'answers.txt.txt': 'a = 1', 'a.yaml.txt': POD },
+    { manifests: ['a.yaml.txt'], answers: 'a = 1' },
+  ],
+  [{ answers: 'a = 1\rb = 2\r' }, { answers: 'a = 1\nb = 2\n' }],
   [{ 'run.jsonl.gz': 'x' }, { kind: 'recording' }],
   [{ 'run.jsonl.gz': 'x', 'a.sh': 'x' }, { kind: 'lab' }],
 ])('%j is %j', (files, expected) => {
@@ -71,3 +81,12 @@ test.runIf(process.platform === 'linux')(
     expect(await readFile(join(home.path, name))).toEqual(bytes)
   },
 )
+
+test('a note names the recordings, scripts and answers that do not count', () => {
+  const { notes } = work({
+    ...{ 'solution.sh': '. lib.sh', 'lib.sh': 'x', 'part2.sh': 'x', 'run.jsonl.gz': 'x' },
+    ...{ 'answers.json': '{}', 'answers.txt': 'a = 1', 'README.md': 'x' },
+  }) as LabWork
+  const message = 'halab did not run or judge part2.sh, run.jsonl.gz, answers.txt.'
+  expect(notes).toEqual([{ code: 'files-not-used', message }])
+})

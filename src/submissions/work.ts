@@ -38,10 +38,7 @@ export function workOf(submitted: readonly SubmittedFile[]): Work {
   if (filled.length === 0) return { kind: 'empty' }
   const scripts = filled.filter(isScript)
   const script = mainOf(scripts)
-  const commands = Buffer.concat(scripts.map(({ content }) => content)).subarray(
-    0,
-    GRADE_LIMITS.searchedBytes,
-  )
+  const commands = commandsIn(scripts)
   const manifests = filled.filter(isManifest).filter((file) => !isNamedIn(commands, file))
   const recordings = filled.filter(isRecording)
   if (!script && manifests.length === 0 && recordings.length > 0)
@@ -51,17 +48,29 @@ export function workOf(submitted: readonly SubmittedFile[]): Work {
     throw new HalabError('nothing-to-run', `halab cannot run ${listed(filled)}.`, {
       hint: 'Submit a shell script (.sh), manifests (.yaml), a file named answers, or a recording.',
     })
+  const unused = filled.filter(
+    (file) =>
+      (isRecording(file) || isScript(file) || isAnswersName(basename(file.path))) &&
+      file !== script &&
+      file !== answers &&
+      !isNamedIn(commands, file),
+  )
   const converted = files.filter((file, at) => file !== submitted[at])
-  const message = `Windows line ends or encodings were converted in ${listed(converted)}.`
   return {
     kind: 'lab',
     files,
     script: script?.path ?? null,
     manifests: manifests.map(({ path }) => path),
     answers: answers?.content.toString() ?? null,
-    notes: converted.length > 0 ? [{ code: 'saved-on-windows', message }] : [],
+    notes: [
+      ...noteOn(converted, 'saved-on-windows', 'Windows line ends or encodings were converted in'),
+      ...noteOn(unused, 'files-not-used', 'halab did not run or judge'),
+    ],
   }
 }
+
+const noteOn = (files: readonly SubmittedFile[], code: string, words: string): GradeNote[] =>
+  files.length > 0 ? [{ code, message: `${words} ${listed(files)}.` }] : []
 
 const startOf = ({ content }: SubmittedFile): string => textOf(content.subarray(0, 200))
 
@@ -85,8 +94,12 @@ function isText(file: SubmittedFile): boolean {
 function forLinux(file: SubmittedFile): SubmittedFile {
   const { content } = file
   const hasMark = /^(\xef\xbb\xbf|\xff\xfe)/.test(content.toString('latin1', 0, 3))
-  if (!hasMark && !content.includes('\r\n')) return file
-  return { ...file, content: Buffer.from(textOf(content)) }
+  if (!hasMark && !content.includes('\r')) return file
+  const text = textOf(content)
+  // Without any line feed, carriage returns are the line ends, and bash would see a single line.
+  const hasLineFeeds = text.includes('\n')
+  if (hasLineFeeds && !hasMark && !content.includes('\r\n')) return file
+  return { ...file, content: Buffer.from(hasLineFeeds ? text : text.replaceAll('\r', '\n')) }
 }
 
 function mainOf(scripts: readonly SubmittedFile[]): SubmittedFile | undefined {
@@ -106,11 +119,26 @@ function onlyRecording(recordings: readonly SubmittedFile[]): SubmittedFile {
   })
 }
 
+/** The text of the scripts without the lines that are comments. */
+function commandsIn(scripts: readonly SubmittedFile[]): string {
+  return scripts
+    .map(({ content }) => content.toString('utf8', 0, GRADE_LIMITS.searchedBytes))
+    .join('\n')
+    .slice(0, GRADE_LIMITS.searchedBytes)
+    .replace(/^[ \t]*#.*/gm, '')
+}
+
 /** A script that names a manifest or its folder decides itself when and where the manifest is used. */
-function isNamedIn(commands: Buffer, { path }: SubmittedFile): boolean {
+function isNamedIn(commands: string, { path }: SubmittedFile): boolean {
   const folder = dirname(path)
   const names = [basename(path), ...(folder === '.' ? [] : [`${folder}/`, `-f ${folder}`])]
-  return names.some((name) => commands.includes(name))
+  return names.some((name) => mentions(commands, name))
+}
+
+/** `web.yaml` does not mention `b.yaml`. */
+function mentions(commands: string, name: string): boolean {
+  const before = commands.split(name).slice(0, -1)
+  return before.some((text) => !/[\p{L}\p{N}_-]/u.test(text.slice(-1)))
 }
 
 function topmost(files: readonly SubmittedFile[]): SubmittedFile[] {
