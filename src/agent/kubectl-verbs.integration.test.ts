@@ -69,7 +69,15 @@ test('run -i shows the whole output of a short program, with the variables of it
   const quick = await shell(
     'for i in 1 2 3 4 5; do kubectl run quick --rm -i --restart=Never --image=halab.dev/shell -- echo hello $i; done',
   )
-  expect(quick.stdout.match(/^hello \d$/gm)).toHaveLength(5)
+  const greetings = quick.stdout.match(/^hello \d$/gm) ?? []
+  expect(new Set(greetings).size).toBe(5)
+  // If the program ends just before kubectl attaches, kubectl prints the last second of the log again, and says so.
+  const repeats = quick.stderr.match(/falling back to streaming logs/g) ?? []
+  expect(greetings.length).toBeLessThanOrEqual(5 + repeats.length)
+  const slow = await shell(
+    "kubectl run slow --rm -i --restart=Never --image=halab.dev/shell -- sh -c 'echo early; sleep 3; echo late'",
+  )
+  expect(slow.stdout.match(/^(early|late)$/gm)).toEqual(['early', 'late'])
   // Root on a node could put a program into a folder that a container's PATH names. The agent must not run it.
   const trap = 'echo "touch /root/caught" >/root/nsenter; chmod +x /root/nsenter'
   await halab.on(LAB, 'w-1', 'bash', '-c', trap)

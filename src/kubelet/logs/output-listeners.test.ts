@@ -25,3 +25,15 @@ test.each([
     expect(heard).toEqual({ first: `${expected.first}!`, second: expected.second })
   },
 )
+
+test('after the log was read, the first listener gets only what the log did not have', () => {
+  const listeners = outputListeners('until-attached')
+  let heard = ''
+  for (const text of ['in the ', 'log\n$ ']) listeners.tell('stdout', Buffer.from(text))
+  listeners.noteLogged()
+  listeners.tell('stdout', Buffer.from('not written yet\n'))
+  listeners.forgetLogged()
+  listeners.forgetLogged()
+  listeners.listen((_stream, chunk) => (heard += chunk.toString()))
+  expect(heard).toBe('$ not written yet\n')
+})

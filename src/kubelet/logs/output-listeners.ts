@@ -1,6 +1,8 @@
 import { FIRST_WORDS_BYTES, FIRST_WORDS_MS } from '../common/limits.ts'
 import type { LogStream } from './log-line.ts'
 
+const NEWLINE = 0x0a
+
 export type OutputListener = (stream: LogStream, chunk: Buffer) => void
 
 /** Passes a container's output to listeners as it is written. */
@@ -8,6 +10,10 @@ export interface OutputListeners {
   readonly tell: OutputListener
   /** Returns a function that removes the listener. */
   listen(listener: OutputListener): () => void
+  /** Call it when the log has been written. The log then has all whole lines, but not the beginning of the next one. */
+  noteLogged(): void
+  /** Drops the kept output that is in the log. The rest, such as a prompt, is still kept for the first client. */
+  forgetLogged(): void
 }
 
 /**
@@ -19,10 +25,15 @@ export function outputListeners(kept: 'until-attached' | 'briefly'): OutputListe
   let early: Parameters<OutputListener>[] | null = []
   if (kept === 'briefly') setTimeout(() => (early = null), FIRST_WORDS_MS).unref()
   let bytes = 0
+  let logged = 0
   return {
     tell(stream, chunk) {
       bytes += chunk.length
-      if (bytes <= FIRST_WORDS_BYTES) early?.push([stream, chunk])
+      if (early && bytes <= FIRST_WORDS_BYTES) {
+        const cut = chunk.lastIndexOf(NEWLINE) + 1
+        for (const part of [chunk.subarray(0, cut), chunk.subarray(cut)])
+          if (part.length > 0) early.push([stream, part])
+      }
       for (const listener of listeners) listener(stream, chunk)
     },
     listen(listener) {
@@ -30,6 +41,13 @@ export function outputListeners(kept: 'until-attached' | 'briefly'): OutputListe
       early = null
       listeners.add(listener)
       return () => listeners.delete(listener)
+    },
+    noteLogged() {
+      logged = (early ?? []).findLastIndex(([, chunk]) => chunk.at(-1) === NEWLINE) + 1
+    },
+    forgetLogged() {
+      early?.splice(0, logged)
+      logged = 0
     },
   }
 }

@@ -60,6 +60,8 @@ export interface Container {
    * kept. Returns a function that removes the listener.
    */
   onOutput(listener: OutputListener): () => void
+  /** Makes sure that the first listener does not get the output that is in the log by now. */
+  forgetLogged(): void
   /** How the run ended; null while the container is running. */
   readonly exit: ContainerExit | null
   readonly exited: Promise<ContainerExit>
@@ -107,6 +109,7 @@ async function runProcess(request: ContainerRequest, log: ContainerLog): Promise
   const { argv = [], env = {}, component = spec.name, cwd, mounts, pidsOf } = spec.process ?? {}
   const { stdin = false, stdinOnce = false, tty = false } = spec.process ?? {}
   const listeners = outputListeners(stdin || tty ? 'until-attached' : 'briefly')
+  log.onChange(() => listeners.noteLogged())
   let firstOutput = ''
   const exitOf = (status: ExitStatus): ContainerExit => {
     const exit = toExit(status)
@@ -221,6 +224,7 @@ function container(
     log,
     console,
     onOutput: listeners.listen,
+    forgetLogged: () => listeners.forgetLogged(),
     get exit() {
       return exit
     },

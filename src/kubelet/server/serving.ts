@@ -159,6 +159,8 @@ async function sendLog(
   const run = runtime.latest(uid, containerName)
   if (run?.simulated && !run.exit && isInteractive(pod, containerName))
     throw new HttpFailure(400, simulatedWords(name, containerName))
+  // `kubectl run` prints the log before it attaches, so it must not get the same output again.
+  if (which === 'last') run?.forgetLogged()
   const gone = new AbortController()
   response.on('close', () => gone.abort())
   response.writeHead(200, { 'content-type': 'text/plain' })
