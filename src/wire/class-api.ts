@@ -362,4 +362,5 @@ export interface CheckedScore {
   readonly lab: string
   readonly score: number
   readonly max: number
+  readonly at: string
 }

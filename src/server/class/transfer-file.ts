@@ -16,7 +16,12 @@ const time = z.iso.datetime({ precision: 3 })
 const name = z.string().max(1_000).transform(cleanName)
 const identifier = z.string().min(1).max(CLASS_LIMITS.identifierChars).nullable()
 const listed = z.strictObject({ name, email: identifier, number: identifier, login: identifier })
-const checked = z.strictObject({ lab: ID, score: z.number().min(0), max: z.number().min(0) })
+const checked = z.strictObject({
+  lab: ID,
+  score: z.number().min(0),
+  max: z.number().min(0),
+  at: time,
+})
 const person = z
   .strictObject({
     id: z.uuid(),

@@ -78,7 +78,7 @@ const SCORES = `
     SELECT * FROM lab_results
     WHERE person IN (SELECT id FROM people WHERE class = :classId) OR (:classId IS NULL AND person = :owner)
   )
-  SELECT person, lab, checked_score AS score, checked_max AS max, MIN(at, :now) AS at, 0 AS unchecked
+  SELECT person, lab, checked_score AS score, checked_max AS max, MIN(checked_at, :now) AS at, 0 AS unchecked
     FROM theirs WHERE checked_score > 0 AND person != :owner
   UNION ALL SELECT person, lab, score, max, MIN(at, :now), 1
     FROM theirs WHERE score > 0 AND score <= max AND (score > checked_score OR person = :owner)

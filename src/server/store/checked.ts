@@ -6,7 +6,7 @@ import type { DatabaseSync } from 'node:sqlite'
 import type { CheckedScore } from '../../wire/class-api.ts'
 
 export function checkedScores(database: DatabaseSync, person: string): readonly CheckedScore[] {
-  const query = `SELECT lab, checked_score AS score, checked_max AS max FROM lab_results
+  const query = `SELECT lab, checked_score AS score, checked_max AS max, checked_at AS at FROM lab_results
     WHERE person = ? AND checked_score > 0 ORDER BY lab`
   // Columns are named like the fields of the type, and STRICT tables guarantee their types.
   return database.prepare(query).all(person) as unknown as CheckedScore[]
@@ -19,7 +19,7 @@ export function restoreChecked(
   scores: readonly CheckedScore[],
 ): void {
   const update = database.prepare(
-    'UPDATE lab_results SET checked_score = ?, checked_max = ? WHERE person = ? AND lab = ?',
+    'UPDATE lab_results SET checked_score = ?, checked_max = ?, checked_at = ? WHERE person = ? AND lab = ?',
   )
-  for (const { lab, score, max } of scores) update.run(score, max, person, lab)
+  for (const { lab, score, max, at } of scores) update.run(score, max, at, person, lab)
 }

@@ -198,7 +198,8 @@ export const MIGRATIONS: readonly string[] = [
 
   ALTER TABLE lab_results ADD COLUMN checked_score REAL NOT NULL DEFAULT 0;
   ALTER TABLE lab_results ADD COLUMN checked_max REAL NOT NULL DEFAULT 0;
-  UPDATE lab_results SET checked_score = score, checked_max = max
+  ALTER TABLE lab_results ADD COLUMN checked_at TEXT NOT NULL DEFAULT '';
+  UPDATE lab_results SET checked_score = score, checked_max = max, checked_at = at
   WHERE person NOT IN (SELECT id FROM people WHERE report IS NOT NULL);
   `,
   `

@@ -59,11 +59,12 @@ const DONE = 'SELECT 1 FROM lessons WHERE person = ? AND id = ? AND done_at IS N
  * `checked_score` is the best score that this server has graded. It can rise while `score` does not, if a better result
  * was imported.
  */
-const SCORE = `INSERT INTO lab_results (person, lab, score, checked_score, max, checked_max, at)
-  VALUES (:person, :lab, :score, :score, :max, :max, :time)
+const SCORE = `INSERT INTO lab_results (person, lab, score, checked_score, max, checked_max, at, checked_at)
+  VALUES (:person, :lab, :score, :score, :max, :max, :time, :time)
   ON CONFLICT (person, lab) DO UPDATE SET
     checked_score = excluded.score,
     checked_max = excluded.max,
+    checked_at = excluded.at,
     score = MAX(score, excluded.score),
     max = IIF(excluded.score > score, excluded.max, max),
     at = IIF(excluded.score > score, excluded.at, at)

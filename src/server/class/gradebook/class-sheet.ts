@@ -42,7 +42,7 @@ function resultsOf(
     const isChecked = own?.score === result.score && own.max === result.max
     return [
       ...(isChecked ? [] : [{ ...result, selfReported: true }]),
-      ...(own ? [{ ...result, ...own, selfReported: false }] : []),
+      ...(own ? [{ ...own, selfReported: false }] : []),
     ]
   })
 }

@@ -61,9 +61,15 @@ test('an imported file cannot change a checked result, even after the class has 
   await here.api(owner, 'POST', '/api/class/import', JSON.parse(file) as object)
   const { json: code } = await here.api(owner, 'POST', '/api/class/seats/1/return', {})
   const ann = cookieOf(await here.api('', 'POST', '/api/join/return', code))
-  const gradebook = async (server: typeof here, cookie: string, selfReported = 'omit') =>
-    (await server.api(cookie, 'POST', '/api/class/gradebook', { format: 'csv', selfReported }))
-      .json['content']
+  const gradebook = async (
+    server: typeof here,
+    cookie: string,
+    format = 'csv',
+    selfReported = 'omit',
+  ) =>
+    (await server.api(cookie, 'POST', '/api/class/gradebook', { format, selfReported })).json[
+      'content'
+    ]
   const checked = await gradebook(here, owner)
   expect(checked).toMatch(/Ann.*,3,/)
 
@@ -75,8 +81,9 @@ test('an imported file cannot change a checked result, even after the class has 
     expect(status).toBe(200)
     expect(await gradebook(here, owner)).toBe(checked)
   }
+  expect(await gradebook(here, owner, 'json')).toMatch(/"at": "2026-(?!01-01)/)
   const moved = await here.api(owner, 'GET', '/api/class/export')
   await there.api(newOwner, 'POST', '/api/class/import', moved.json)
   expect(await gradebook(there, newOwner)).toBe(checked)
-  expect(await gradebook(there, newOwner, 'count')).toMatch(/Ann.*,5,self-reported/)
+  expect(await gradebook(there, newOwner, 'csv', 'count')).toMatch(/Ann.*,5,self-reported/)
 })
