@@ -14,15 +14,15 @@ export const MEASURED_CORES = 2
 
 /** `halab toolchain --all --build` prints the times and the numbers of packages. */
 const COSTS: Readonly<Record<string, Cost>> = {
-  'kube-apiserver': { megabytes: 103, buildSeconds: 236, packages: 1996 },
-  'kube-controller-manager': { megabytes: 93, buildSeconds: 59, packages: 374 },
+  'kube-apiserver': { megabytes: 103, buildSeconds: 236, packages: 2076 },
+  'kube-controller-manager': { megabytes: 93, buildSeconds: 59, packages: 369 },
   'kube-scheduler': { megabytes: 71, buildSeconds: 5, packages: 6 },
-  'kube-proxy': { megabytes: 70, buildSeconds: 7, packages: 30 },
-  kubectl: { megabytes: 59, buildSeconds: 22, packages: 194 },
-  etcd: { megabytes: 10, buildSeconds: 30, packages: 336 },
-  etcdctl: { megabytes: 7, buildSeconds: 2, packages: 18 },
+  'kube-proxy': { megabytes: 70, buildSeconds: 7, packages: 43 },
+  kubectl: { megabytes: 59, buildSeconds: 22, packages: 193 },
+  etcd: { megabytes: 10, buildSeconds: 30, packages: 321 },
+  etcdctl: { megabytes: 7, buildSeconds: 2, packages: 29 },
   etcdutl: { megabytes: 7, buildSeconds: 1, packages: 3 },
-  coredns: { megabytes: 22, buildSeconds: 156, packages: 1054 },
+  coredns: { megabytes: 22, buildSeconds: 156, packages: 1069 },
   kind: { megabytes: 11, buildSeconds: 8, packages: 81 },
 }
 
