@@ -127,7 +127,7 @@ test.each([
   ['an option of another fault', ['fault', 'bar', 'kill', 'cp-1', '--one-way']],
   ['--from of another fault', ['fault', 'bar', 'freeze', 'cp-1', '--from', 'cp-2']],
   ['a seed that is no number', ['up', 'tour', '--seed', '-1']],
-  ['a state nobody waits for', ['up', 'tour', '--wait', 'forever']],
+  ['an unknown state to wait for', ['up', 'tour', '--wait', 'forever']],
   ['an unknown kind', ['evidence', 'bar', '--kind', 'gossip']],
   ['down without a name', ['down']],
   ['down of one and all', ['down', 'bar', '--all']],

@@ -15,7 +15,7 @@ export async function support(): Promise<Support> {
   }
   const packages = missingPackages(['lab'], machine.exists)
   const names = packages.map(({ name }) => name)
-  // Namespaces are checked first, so that nobody waits for an installation that will not help. The check needs
+  // Namespaces are checked first, so that users do not wait for an installation that will not help. The check needs
   // util-linux.
   if (!names.includes('util-linux')) {
     const { ok, message, hint } = await checkNamespaces(machine)

@@ -139,7 +139,7 @@ test('a lab waits for apt-get to end, even if the files of the packages are ther
   expect(await installer.begin(tour)).toBeNull()
 })
 
-test('nobody waits for programs on a machine that cannot run labs', async () => {
+test('a lab does not wait for programs on a machine that cannot run labs', async () => {
   const forbidden = new HalabError('userns-forbidden', 'User namespaces are forbidden')
   const { installer, begun } = fakeInstallation(NEEDS, [], forbidden)
   await expect(installer.demand(tour)).rejects.toBe(forbidden)
