@@ -16,8 +16,8 @@ test('the new server and commands work with the agent of an earlier halab', asyn
   await mkdir(earlier)
   await asInstaller('git', ['-C', checkoutDir, 'archive', '-o', `${earlier}.tar`, EARLIER])
   await asInstaller('tar', ['-xf', `${earlier}.tar`, '-C', earlier])
-  // This installs its npm packages, which the user may not do.
-  await asInstaller(join(earlier, 'halab'), ['--help'])
+  // This installs its npm packages, which the user may not do, and its own version of Kubernetes.
+  await asInstaller(join(earlier, 'halab'), ['toolchain'])
   await machine.sharePrograms()
   await asUser(join(earlier, 'halab'), ['up', 'tour', '--name', 'old'])
 
