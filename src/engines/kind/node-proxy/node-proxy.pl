@@ -272,8 +272,9 @@ sub look {
 }
 # Whether the machine is shutting down. systemd then stops the containers, and may do that before it ends this process.
 sub shuts_down {
-  return 1 if init_is('systemd-shutdow');
-  return init_is('systemd') && `timeout 1 systemctl is-system-running </dev/null 2>/dev/null` eq "stopping\n" ? 1 : 0;
+  return 1 if init_is('systemd') && `timeout 1 systemctl is-system-running </dev/null 2>/dev/null` eq "stopping\n";
+  # At the end of a shutdown, systemd becomes another program, and no longer answers.
+  return init_is('systemd-shutdow');
 }
 
 sub init_is {
