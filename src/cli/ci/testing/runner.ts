@@ -60,7 +60,7 @@ export async function runJob(
       continue
     }
     let status = 0
-    // A process cannot leave its filter, so each command starts anew, under the limits that hold by then.
+    // A process cannot leave its filter, so each command is a new process, with the current limits.
     for (const command of step) {
       const { argv, filter } = await confinement(folder, runner)
       const { all, exitCode = -1 } = await execa('bwrap', [...argv, 'bash', '-e', '-c', command], {
