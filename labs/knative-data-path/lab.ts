@@ -28,7 +28,7 @@ const NO_AUTOSCALER = [
 
 export const lab = defineLab({
   id: 'knative-data-path',
-  title: 'Activator, webhook, and what guards them',
+  title: "Knative's activator and webhook",
   module: 'knative',
   minutes: 30,
   topology: { controlPlanes: 1, workers: 3, etcd: 'stacked', balancers: 1 },
@@ -67,8 +67,7 @@ export const lab = defineLab({
     },
     {
       id: 'scale-undone',
-      title:
-        'Scale the activator below the minimum of its autoscaler, and see the autoscaler undo that',
+      title: 'Scale the activator below the minimum of its HPA, and watch what happens',
       points: 1,
       kind: 'do',
       hints: {
@@ -145,7 +144,7 @@ export const lab = defineLab({
     {
       id: 'refused-by',
       title:
-        'Stop all webhook Pods, then create a Knative Service. Which webhook does the error message name?',
+        'Stop all webhook Pods, then create a Knative Service. Which webhook does the output name?',
       points: 1,
       kind: 'question',
       sameInEveryRun: true,

@@ -125,8 +125,7 @@ export const lab = defineLab({
     },
     {
       id: 'work-resumes',
-      title:
-        'Create a Knative Service while no controller leads, and see it reconciled after the takeover',
+      title: 'Create a Knative Service while no controller leads, and follow what happens to it',
       points: 2,
       kind: 'do',
       hints: {

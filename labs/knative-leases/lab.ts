@@ -6,7 +6,7 @@ const PATCH =
 
 export const lab = defineLab({
   id: 'knative-leases',
-  title: 'Nine leases for one controller',
+  title: 'Leader election in Knative',
   module: 'knative',
   minutes: 20,
   topology: { controlPlanes: 1, workers: 2, etcd: 'stacked', balancers: 1 },
@@ -79,8 +79,7 @@ export const lab = defineLab({
     },
     {
       id: 'old-patch',
-      title:
-        'Leave the controller out of enabledComponents, restart it, and see it hold all nine leases',
+      title: 'Leave the controller out of enabledComponents, restart it, and count its leases',
       points: 1,
       kind: 'do',
       hints: {
@@ -109,7 +108,7 @@ export const lab = defineLab({
     },
     {
       id: 'no-lease-moves',
-      title: 'Scale the controller to two Pods, and check that no lease moves for 30 seconds',
+      title: 'Scale the controller to two Pods, and watch the leases for 30 seconds',
       points: 2,
       kind: 'do',
       hints: {

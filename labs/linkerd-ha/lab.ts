@@ -159,7 +159,7 @@ export const lab = defineLab({
     },
     {
       id: 'node-lost',
-      title: 'Power off a worker with an injector, and see a new Pod of web still get its proxy',
+      title: 'Power off a worker with an injector, and check that a new Pod of web gets its proxy',
       points: 2,
       kind: 'do',
       hints: {

@@ -2,7 +2,7 @@ import { defineLab } from '../../src/grading/index.ts'
 
 export const lab = defineLab({
   id: 'linkerd-two-nodes',
-  title: 'Two nodes are not three',
+  title: 'Linkerd on two nodes',
   module: 'linkerd',
   minutes: 15,
   topology: { controlPlanes: 1, workers: 2, etcd: 'stacked', balancers: 1 },
@@ -56,7 +56,7 @@ export const lab = defineLab({
     },
     {
       id: 'blocked-update',
-      title: 'Update a component, and see the update blocked for 20 seconds',
+      title: 'Update a component, and watch its Pods for 20 seconds',
       points: 1,
       kind: 'do',
       hints: {
