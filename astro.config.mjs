@@ -2,6 +2,7 @@
 import { existsSync, readdirSync } from 'node:fs'
 import starlight from '@astrojs/starlight'
 import { defineConfig } from 'astro/config'
+import { foldedBlocks } from './src/site/folded-blocks.ts'
 import { modules } from './src/site/modules.ts'
 import { runButtons } from './src/site/run-buttons.ts'
 import { wholeFlags } from './src/site/whole-flags.ts'
@@ -56,7 +57,7 @@ export default defineConfig({
           items: [{ autogenerate: { directory: `content/${id}` } }],
         })),
       expressiveCode: {
-        plugins: [runButtons(), wholeFlags()],
+        plugins: [runButtons(), foldedBlocks(), wholeFlags()],
         themes: ['github-dark-default'],
         defaultProps: {
           wrap: true,

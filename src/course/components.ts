@@ -1,6 +1,6 @@
 /**
- * The components and code blocks of lessons. The elements are those that `src/site/components` and
- * `src/site/run-buttons.ts` build for halab's own lessons, so the page's scripts and styles work for both.
+ * The components and code blocks of lessons. The elements are those that `src/site/components`,
+ * `run-buttons.ts` and `folded-blocks.ts` build for halab's own lessons, so the page's scripts and styles work for both.
  */
 import type { Element, ElementContent } from 'hast'
 import { h } from 'hastscript'
@@ -8,7 +8,7 @@ import { z } from 'zod'
 import { mistakesOf, object } from '../grading/labs/schema-mistakes.ts'
 import type { SpecMistake } from '../grading/labs/spec-mistake.ts'
 import { NEWLINE_MARK } from '../wire/newline-mark.ts'
-import type { RunBlock } from '../site/run-block.ts'
+import { FOLD_LABEL, type RunBlock } from '../site/run-block.ts'
 
 /** Returns the element, or the mistakes in its attributes. */
 type Component = (attributes: unknown, children: ElementContent[]) => Element | SpecMistake[]
@@ -50,7 +50,12 @@ const predict = component(PREDICTION, ({ id, question, options, answer, task }, 
   const properties = { dataPredict: id, dataAnswer: answer, dataTask: task }
   return h('predict-first.predict.not-content', properties, [
     h('fieldset', h('legend', coded(question)), h('div.options', choices)),
-    h('div.predict-outcome', { role: 'status', hidden: true }, h('p.predict-words'), children),
+    h('p.predict-words', { role: 'status' }),
+    h('details.predict-answer', [
+      h('summary', 'Show the answer'),
+      answer === undefined ? null : h('p', h('strong', coded(answer))),
+      ...children,
+    ]),
   ])
 })
 
@@ -83,3 +88,6 @@ export function codeBlock(code: string, block: RunBlock | null): Element {
   )
   return h('div.run-block', h('div.run-bar', h('span.run-where', node), button), shown)
 }
+
+export const folded = (block: Element): Element =>
+  h('details.fold.not-content', h('summary', FOLD_LABEL), block)

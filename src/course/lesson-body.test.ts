@@ -34,6 +34,20 @@ test('a block that is run gets a button with its node and commands', async () =>
   expect(html).toContain('<code># why\necho "&#x3C;b>"</code>')
 })
 
+test('a block with the word fold is folded together with its button', async () => {
+  const { html, mistakes } = await rendered('```bash run fold\nls\n```')
+  expect(mistakes).toEqual([])
+  expect(html).toMatch(/<summary>Show the command<.summary>.*data-run-code="ls".*<.details>/)
+  expect((await rendered('```bash run expect="a fold b"\nls\n```')).html).not.toContain('<details')
+})
+
+test('the answer of a prediction can be opened without a script', async () => {
+  const { html } = await rendered(
+    '<Predict id="p" question="?" options={["a", "b"]} answer="b">Why.</Predict>',
+  )
+  expect(html).toMatch(/<summary>Show the answer<.summary><p><strong>b<.strong><.p>.*Why[.]/s)
+})
+
 test('the title of a task stays text', async () => {
   const { html } = await rendered('<Task id="t" title="<img src=x>">\n\nDo *it*.\n\n</Task>')
   expect(html).toContain('<span class="task-title">&#x3C;img src=x></span>')

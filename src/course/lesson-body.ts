@@ -12,9 +12,9 @@ import {
 } from 'satteri'
 import type { AuthorMistake } from '../grading/labs/loaded-lab.ts'
 import { pathText } from '../grading/labs/spec-mistake.ts'
-import { attributesOf, fencedBlock, unshownBlock } from '../lessons/mdx.ts'
+import { attributesOf, fenceIsFolded, fencedBlock, unshownBlock } from '../lessons/mdx.ts'
 import { didYouMean } from '../nearest.ts'
-import { COMPONENTS, codeBlock } from './components.ts'
+import { COMPONENTS, codeBlock, folded } from './components.ts'
 import { textOf } from './html.ts'
 import type { OwnLesson } from './outline.ts'
 import { PICTURE_RULE, inlinePicture } from './picture.ts'
@@ -28,7 +28,7 @@ export interface LessonBody {
 }
 
 const AS_TEXT = 'If this is text, put it between backticks, or write \\< and \\{.'
-const FENCE_HINT = 'A fence may have run, paste, expect="…", until="…", exit=N and timeout=N.'
+const FENCE_HINT = 'A fence may have run, paste, fold, expect="…", until="…", exit=N and timeout=N.'
 const COMPONENT_NAMES = [...COMPONENTS.keys()]
 /** Addresses without a scheme, and those that only open another page or a mail. */
 const HARMLESS_LINK = /^(https?:|mailto:|[^:]*([/?#]|$))/i
@@ -103,7 +103,9 @@ export function lessonBody(root: string, { file, source }: OwnLesson): LessonBod
   function fence(pre: Element): Element {
     const code = textOf(pre).replace(/\n$/, '')
     const { meta } = (pre.children[0]?.data ?? {}) as { readonly meta?: string | null }
-    return codeBlock(code, fencedBlock(source.split('\n')[lineOf(pre) - 1] ?? '', code, meta ?? ''))
+    const line = source.split('\n')[lineOf(pre) - 1] ?? ''
+    const block = codeBlock(code, fencedBlock(line, code, meta ?? ''))
+    return fenceIsFolded(meta ?? '') ? folded(block) : block
   }
 
   function component(node: MdxJsxFlowElementHast | MdxJsxTextElementHast): ElementContent[] {

@@ -17,6 +17,10 @@ export interface Lesson {
   readonly order: number
   /** Null for a lesson without a lab. */
   readonly lab: string | null
+  /** Id of the lesson in whose running lab this one continues; null for a lesson that starts its lab. */
+  readonly continues: string | null
+  /** True for a page to look things up in. */
+  readonly reference: boolean
   /** The blocks in reading order, including steps that the text describes without showing the command. */
   readonly blocks: readonly LessonBlock[]
   readonly elements: readonly MdxElement[]
@@ -26,10 +30,15 @@ interface FrontMatter {
   readonly title?: string
   readonly module?: string
   readonly lab?: string
+  readonly continues?: string
+  readonly reference?: boolean
   readonly sidebar?: { readonly order?: number }
 }
 
-/** All lessons except the files in `without`, sorted by path. Throws with file and line if one cannot be read. */
+/**
+ * All lessons except the files in `without`. The modules are sorted by name, and their lessons are in reading order.
+ * Throws with file and line if one cannot be read.
+ */
 export async function readCourse(
   root: string,
   without: readonly string[] = [],
@@ -40,13 +49,15 @@ export async function readCourse(
     .filter((name) => /\.mdx?$/.test(name) && !/(^|\/)\./.test(name))
     .map((name) => join('content', name))
     .filter((file) => !without.includes(file))
-  return Promise.all(files.sort().map((file) => readLesson(root, file)))
+  const lessons = await Promise.all(files.sort().map((file) => readLesson(root, file)))
+  return lessons.sort((a, b) => a.module.localeCompare(b.module) || a.order - b.order)
 }
 
 async function readLesson(root: string, file: string): Promise<Lesson> {
   const { frontMatter, blocks, elements } = mdxParts(await readTextFile(join(root, file)), file)
   const id = file.replace(/^content\//, '').replace(/\.mdx?$/, '')
-  const { title = id, module, lab, sidebar } = (parseYaml(frontMatter) ?? {}) as FrontMatter
+  const head = (parseYaml(frontMatter) ?? {}) as FrontMatter
+  const { title = id, module, lab, continues, reference = false, sidebar } = head
   return {
     id,
     file,
@@ -54,6 +65,8 @@ async function readLesson(root: string, file: string): Promise<Lesson> {
     module: module ?? id.split('/')[0] ?? '',
     order: sidebar?.order ?? Number.MAX_SAFE_INTEGER,
     lab: lab ?? null,
+    continues: continues ?? null,
+    reference,
     blocks,
     elements,
   }

@@ -2,7 +2,7 @@
 import { runInNewContext } from 'node:vm'
 import { ExpressiveCodeBlock } from '@expressive-code/core'
 import { type MdxJsxFlowElement, type MdxJsxTextElement, mdxToMdast } from 'satteri'
-import { type RunBlock, runBlockOf } from '../site/run-block.ts'
+import { type RunBlock, isFolded, runBlockOf } from '../site/run-block.ts'
 import type { LessonBlock } from './lesson-block.ts'
 
 /** A component in the text, e.g. `<Task id="…">`. */
@@ -30,7 +30,17 @@ interface TreeNode {
 }
 
 /** All words that a fence may have. A misspelt word is an error, because it would silently disable an expectation. */
-const FENCE_WORDS = new Set(['run', 'paste', 'expect', 'exit', 'until', 'timeout', 'title', 'wrap'])
+const FENCE_WORDS = new Set([
+  'run',
+  'paste',
+  'expect',
+  'exit',
+  'until',
+  'timeout',
+  'fold',
+  'title',
+  'wrap',
+])
 
 /**
  * A step that the text describes but readers have to work out themselves: it is run, but not shown. It has to be on one
@@ -69,6 +79,11 @@ export function mdxParts(source: string, file: string): MdxParts {
 export function fencedBlock(fence: string, code: string, meta: string): RunBlock | null {
   refuseLostBackslash(fence)
   return blockOf(code, meta)
+}
+
+/** True if a fence with these words is folded. */
+export function fenceIsFolded(meta: string): boolean {
+  return isFolded(new ExpressiveCodeBlock({ code: '', language: 'bash', meta }).metaOptions)
 }
 
 /** Reads the step in a comment; null for other expressions. Throws if one of its words is wrong. */

@@ -27,6 +27,8 @@ async function run(...blocks: readonly LessonBlock[]) {
     module: 'x',
     order: 1,
     lab: 'x',
+    continues: null,
+    reference: false,
     blocks,
     elements: [],
   }

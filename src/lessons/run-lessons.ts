@@ -1,6 +1,10 @@
-/** Runs every lesson in its lab. Labs run in parallel, the lessons of one lab in turn, with a reset in between. */
+/**
+ * Runs every lesson in its lab. Labs run in parallel, the lessons of one lab in turn, with a reset in between. The
+ * parts of a split lesson follow each other without a reset.
+ */
 import { errorBody } from '../errors.ts'
 import type { AgentClient } from '../wire/agent-client.ts'
+import { partsOf } from '../wire/lesson-parts.ts'
 import type { Lesson } from './course.ts'
 import { LABS_AT_A_TIME } from './limits.ts'
 import { type BlockRow, runBlocks } from './run-blocks.ts'
@@ -25,6 +29,7 @@ export interface LessonReport {
 }
 
 export interface LessonRunOptions {
+  /** In reading order, and with the earlier parts of every later part. */
   readonly lessons: readonly Lesson[]
   /** Resolves when the lab is ready. */
   start(lab: string): Promise<LessonLab>
@@ -49,6 +54,18 @@ export async function runLessons(options: LessonRunOptions): Promise<readonly Le
   }
   await Promise.all(Array.from({ length: LABS_AT_A_TIME }, lane))
   return done
+}
+
+/** The chosen lessons of the course, and the earlier parts that bring their labs into the state which they need. */
+export function withEarlierParts(
+  chosen: readonly Lesson[],
+  course: readonly Lesson[],
+): readonly Lesson[] {
+  const needed = chosen.flatMap((lesson) => {
+    const parts = partsOf(lesson, course)
+    return parts.slice(0, parts.indexOf(lesson) + 1)
+  })
+  return course.filter((lesson) => needed.includes(lesson))
 }
 
 /** The lessons that had not started when `enough` aborted. */
@@ -78,27 +95,33 @@ function groupByLab(
 async function* runGroup(
   lab: string,
   lessons: readonly Lesson[],
-  { start, signal, enough }: LessonRunOptions,
+  { lessons: all, start, signal, enough }: LessonRunOptions,
 ): AsyncGenerator<LessonReport> {
   let running: LessonLab | undefined
+  let before: { readonly lesson: Lesson; readonly problem: string } | undefined
   try {
     for (const lesson of lessons) {
       if (enough?.aborted) return
       const began = performance.now()
       const since = () => Math.round(performance.now() - began)
       let readyMs = 0
-      let problem = ''
+      const earlier = before && partsOf(lesson, all).includes(before.lesson) ? before : undefined
+      // If the earlier part could not run, the lab is not in the state that this part needs.
+      let problem = earlier?.problem ?? ''
       let blocks: readonly BlockRow[] = []
       try {
-        if (running) await running.reset()
-        else running = await start(lab)
-        readyMs = since()
-        blocks = await runBlocks(lesson, running.agent, signal)
+        if (problem === '') {
+          if (!running) running = await start(lab)
+          else if (!earlier) await running.reset()
+          readyMs = since()
+          blocks = await runBlocks(lesson, running.agent, signal)
+        }
       } catch (error) {
         signal.throwIfAborted()
         const { code, message } = errorBody(error)
         problem = `the lab ${lab} is not available: ${code} ${message}`
       }
+      before = { lesson, problem }
       yield { lesson: lesson.id, lab, readyMs, ms: since(), problem, blocks }
     }
   } finally {

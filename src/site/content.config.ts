@@ -9,6 +9,14 @@ const lesson = z.object({
     .string()
     .optional()
     .describe('Id of the lab that belongs to the lesson. The page shows it beside the text.'),
+  continues: z
+    .string()
+    .optional()
+    .describe('Id of the lesson in whose running lab this later part continues.'),
+  reference: z
+    .boolean()
+    .optional()
+    .describe('True for a page to look things up in, which progress and times do not count.'),
   module: z.string().optional().describe('Id of the module; by default the lesson’s folder.'),
   minutes: z.number().int().positive().optional().describe('How long a reader takes.'),
   objectives: z.array(z.string()).optional().describe('What the reader can do after the lesson.'),

@@ -58,6 +58,14 @@ export function runBlockOf(code: string, words: FenceWords): RunBlock | null {
   }
 }
 
+/** The words under which a folded block is hidden. */
+export const FOLD_LABEL = 'Show the command'
+
+/** True if the fence has the word `fold`: the reader tries the task first, and opens the block only to get help. */
+export function isFolded(words: FenceWords): boolean {
+  return words.getBoolean('fold') ?? false
+}
+
 /** Removes comment lines: they are for the reader, and the shell does not need them. */
 function commandsOnly(code: string): string {
   return code

@@ -13,6 +13,7 @@ import {
   lessonsLeft,
   readCourse,
   runLessons,
+  withEarlierParts,
 } from '../../lessons/index.ts'
 import { checkoutDir } from '../../paths.ts'
 import type { EngineName } from '../../wire/lab.ts'
@@ -26,7 +27,7 @@ import { prepare } from '../prepare.ts'
 export interface LessonsOptions extends ForCourse {
   /**
    * Ids of lessons (`etcd/quorum`), modules (`etcd`) or labs whose lessons are run. If the list is empty, all lessons
-   * are run.
+   * are run. The earlier parts of a split lesson are run before a later one.
    */
   readonly only: readonly string[]
   /**
@@ -61,7 +62,7 @@ export async function lessons(
   mustBeFine(
     unreadable.find(({ file }) => only.some((word) => file.startsWith(`content/${word}/`))),
   )
-  const course = choose(readable, only)
+  const course = withEarlierParts(choose(readable, only), readable)
   mustBeFine(mistakes.find((each) => course.some(({ file }) => file === each.file)))
   const chosen = onEngine(course, all.labs, engine, only.length > 0)
   const labs = new Set(chosen.flatMap(({ lab }) => lab ?? []))

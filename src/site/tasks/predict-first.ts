@@ -1,19 +1,15 @@
 /**
  * A prediction that the reader chooses before the experiment. The prediction is stored, and compared with the result.
  */
-import { el, setText } from '../elements/dom.ts'
-import { lessonPath } from '../lab-state/page.ts'
+import { setText } from '../elements/dom.ts'
+import { lessonPath, pageFacts } from '../lab-state/page.ts'
 import { readSetting, writeSetting } from '../lab-state/settings.ts'
-import { type LabState, subscribe } from '../lab-state/store.ts'
+import { labState, subscribe } from '../lab-state/store.ts'
 
 class PredictFirst extends HTMLElement {
   #abort: AbortController | undefined
-  #state: LabState | undefined
-  /**
-   * Identifies the text that is shown now, so that the same text is not written again. Screen readers would read it
-   * again.
-   */
-  #told = ''
+  /** The answer opens by itself only once, so that the reader can close it again. */
+  #opened = false
 
   connectedCallback() {
     this.#abort = new AbortController()
@@ -29,10 +25,8 @@ class PredictFirst extends HTMLElement {
       },
       { signal },
     )
-    subscribe((state) => {
-      this.#state = state
-      this.#compare()
-    }, signal)
+    this.querySelector('details')?.addEventListener('toggle', () => this.#compare(), { signal })
+    subscribe(() => this.#compare(), signal)
   }
 
   disconnectedCallback() {
@@ -43,31 +37,29 @@ class PredictFirst extends HTMLElement {
     return `predict:${lessonPath()}${this.dataset.predict ?? ''}` as const
   }
 
-  /**
-   * Compares the prediction with the result. The result is shown only after the reader has
-   * passed the task that demonstrates it; until then, the text says that it will follow.
-   */
+  /** True if the reader has seen the result: the task that demonstrates it is passed, or the whole lab once was. */
+  get #seen(): boolean {
+    const { task } = this.dataset
+    const { results, run, passedLabs } = labState()
+    const { lab } = pageFacts()
+    if (task === undefined || passedLabs.includes(lab ?? '')) return true
+    // The results may still be those of the previous page's lab.
+    const tasks = (run?.lab === lab && results?.tasks) || []
+    return tasks.some(({ id, status }) => id === task && status === 'pass')
+  }
+
+  /** Says whether the prediction is right, as soon as the answer is shown. */
   #compare() {
-    const choice = readSetting(this.#key)
-    const { task, answer } = this.dataset
-    const seen =
-      task === undefined ||
-      this.#state?.results?.tasks.some(({ id, status }) => id === task && status === 'pass')
-    const outcome = this.querySelector<HTMLElement>('.predict-outcome')
-    if (!outcome) return
-    outcome.hidden = choice === null
-    outcome.toggleAttribute('data-waits', !seen)
-    const words = outcome.querySelector('.predict-words')
-    if (!words || outcome.hidden) return
-    const telling = `${seen} ${choice}`
-    if (telling === this.#told) return
-    this.#told = telling
-    if (!seen)
-      return setText(words, 'Saved. The result appears here once you have seen it in the lab.')
-    words.replaceChildren('You predicted ', el('strong', {}, choice ?? ''))
-    if (answer === undefined) words.append('.')
-    else if (answer === choice) words.append(': right.')
-    else words.append('. The right answer is ', el('strong', {}, answer), '.')
+    const choice = this.querySelector<HTMLInputElement>('input:checked')?.value
+    const details = this.querySelector('details')
+    const words = this.querySelector('.predict-words')
+    if (choice === undefined || !details || !words) return
+    if (!this.#opened && this.#seen) details.open = this.#opened = true
+    const { answer } = this.dataset
+    if (!this.#opened && !details.open)
+      setText(words, 'Saved. The answer opens when you have seen it in the lab.')
+    else if (answer === undefined) setText(words, 'Saved.')
+    else setText(words, `Your prediction was ${answer === choice ? 'right' : 'not right'}.`)
   }
 }
 
