@@ -39,8 +39,11 @@ export default defineConfig({
         './src/site/styles/course.css',
         './src/site/styles/lesson.css',
         './src/site/styles/dock.css',
+        './src/site/styles/print.css',
+        './src/site/styles/reference.css',
       ],
       components: {
+        Footer: override('Footer'),
         Head: override('Head'),
         Header: override('Header'),
         Hero: override('Hero'),
@@ -52,8 +55,8 @@ export default defineConfig({
       routeMiddleware: './src/site/route-data.ts',
       sidebar: modules
         .filter(({ id }) => hasLessons(`./content/${id}`))
-        .map(({ id, label }) => ({
-          label,
+        .map(({ id, label, optional }) => ({
+          label: optional ? `${label} (optional)` : label,
           items: [{ autogenerate: { directory: `content/${id}` } }],
         })),
       expressiveCode: {

@@ -188,6 +188,7 @@ const DEEDS: readonly (readonly [name: RegExp, deed: Deed])[] = [
     },
   ],
   [/^Tasks/, selects],
+  [/^Show the (answer|command)$/, reveals],
   [/^The lab’s nodes are processes$/, reveals],
   [/^Start lab$/, asks(/^start$/)],
   [

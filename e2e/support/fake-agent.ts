@@ -68,6 +68,15 @@ export class FakeAgent {
     for (const socket of this.#events) void socket.close({ code: TERMINAL_CLOSE.forbidden })
   }
 
+  /** Reports to the open pages that exactly these tasks are passed. */
+  pass(...ids: readonly string[]) {
+    const { results } = this.#answers
+    const tasks = results.tasks.map((task) =>
+      ids.includes(task.id) ? ({ ...task, status: 'pass', points: task.max } as const) : task,
+    )
+    this.say({ type: 'results', results: { ...results, tasks } })
+  }
+
   say(event: AgentEvent) {
     for (const socket of this.#events) socket.send(JSON.stringify(event))
   }

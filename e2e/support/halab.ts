@@ -1,7 +1,7 @@
 /** Starts a separate halab for the tests. Its state and the sockets of its labs are apart from those of the user. */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtemp, readFile, rm } from 'node:fs/promises'
+import { cp, mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
@@ -34,13 +34,15 @@ interface HalabOptions {
   readonly publicOrigin?: string
   /** Folder of a course to serve instead of halab's. */
   readonly course?: string
+  /** A database with which the server starts. It gets a copy. */
+  readonly database?: string
   /** Further environment variables. */
   readonly env?: NodeJS.ProcessEnv
 }
 
 /** Starts halab. It starts no labs in advance, because these would slow down most tests. */
 export async function startHalab(options: HalabOptions = {}): Promise<Halab> {
-  const { publicOrigin, course, env: given } = options
+  const { publicOrigin, course, database, env: given } = options
   // The server would install the programs in the background, and the first tests would run out of time.
   await resolveToolchain()
   const folder = await mkdtemp(join(tmpdir(), 'halab-e2e-'))
@@ -53,6 +55,7 @@ export async function startHalab(options: HalabOptions = {}): Promise<Halab> {
     HALAB_RUNTIME: join(folder, 'run'),
     ...(publicOrigin !== undefined && { HALAB_PUBLIC_ORIGIN: publicOrigin }),
   }
+  if (database !== undefined) await cp(database, join(env.HALAB_STATE, 'halab.sqlite'))
   const serve = async (port: string) => {
     const own = course === undefined ? [] : ['--course', course]
     const started = spawn(PROGRAM, ['serve', '--port', port, '--pool', '0', '--json', ...own], {

@@ -5,6 +5,7 @@ import { toHtml } from 'hast-util-to-html'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { mistakeText } from '../grading/labs/load.ts'
 import { lessonBody } from './lesson-body.ts'
+import { courseMistakes } from './mistakes.ts'
 import { lessonsIn, readOutline } from './outline.ts'
 
 let root: string
@@ -99,5 +100,15 @@ test('modules and lessons are in the order that the author gave, even beside mis
   expect(outline.mistakes).toMatchObject([{ file: 'content/stray.md' }])
   expect(lessons[2]?.mistakes).toMatchObject([
     { line: 3, path: 'minuts', hint: expect.stringContaining('Did you mean minutes?') },
+  ])
+})
+
+test('a part that continues no lesson, and a reference page with a lab, are reported', async () => {
+  await write('content/a/part.md', '---\ntitle: Part\ncontinues: a/gone\n---\n')
+  await write('content/a/words.md', '---\ntitle: Words\nlab: x\nreference: true\n---\n')
+  const mistakes = await courseMistakes(root, { labs: [], broken: [] })
+  expect(mistakes.filter(({ path }) => path !== 'lab')).toMatchObject([
+    { file: 'content/a/part.md', line: 3, message: 'there is no lesson a/gone' },
+    { file: 'content/a/words.md', line: 4, message: 'a reference page cannot have a lab' },
   ])
 })

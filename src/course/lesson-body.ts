@@ -86,6 +86,8 @@ export function lessonBody(root: string, { file, source }: OwnLesson): LessonBod
     const properties = { ...node.properties }
     if (tagName === 'pre') return attempt(node, FENCE_HINT, () => [fence(node)])
     if (tagName === 'code') properties['translate'] = 'no'
+    // A table scrolls sideways on a narrow screen, so the keyboard must reach it.
+    if (tagName === 'table') properties['tabIndex'] = 0
     if (tagName === 'a' && !HARMLESS_LINK.test(String(properties['href'])))
       return refuse(
         node,

@@ -3,9 +3,10 @@ import type { Root } from 'hast'
 import { h } from 'hastscript'
 import { mistakeText } from '../grading/labs/load.ts'
 import type { AuthorMistake } from '../grading/labs/loaded-lab.ts'
+import { splitFacts } from '../wire/lesson-parts.ts'
 import { one, remove, repeat, setProperties, setText } from './html.ts'
 import type { LessonBody } from './lesson-body.ts'
-import { type Outline, type OwnLesson, type OwnModule, lessonsIn } from './outline.ts'
+import { type Outline, type OwnLesson, type OwnModule, countedIn, lessonsIn } from './outline.ts'
 
 export interface Place {
   readonly outline: Outline
@@ -31,7 +32,13 @@ function fillHead(page: Root, { outline, module, lesson }: Place): void {
   setText(page, 'title', `${lesson.title} | ${outline.title}`)
   remove(page, 'meta[property]')
   setProperties(page, 'meta[name=description]', { content: lesson.description ?? '' })
-  const facts = { module: module.label, title: lesson.title, lesson: lesson.id, lab: lesson.lab }
+  const { firstPart, partTasks } = splitFacts(lesson, module.lessons)
+  const facts = {
+    ...{ module: module.label, title: lesson.title, lab: lesson.lab },
+    lesson: lesson.reference ? undefined : lesson.id,
+    'first-part': firstPart,
+    'part-tasks': partTasks?.join(' '),
+  }
   const metas = Object.entries(facts).flatMap(([name, content]) =>
     content === undefined ? [] : h('meta', { name: `halab:${name}`, content }),
   )
@@ -52,12 +59,19 @@ function fillSidebar(page: Root, { outline, lesson: current }: Place): void {
   })
 }
 
-function fillTitle(page: Root, { module: { label, lessons }, lesson }: Place): void {
+function fillTitle(page: Root, { module, lesson }: Place): void {
+  const { label } = module
+  const lessons = countedIn(module.lessons)
   const { title, minutes, objectives = [] } = lesson
   setText(page, 'h1', title)
   const { children } = one(page, '.sl-container:has(> h1)')
-  const place = `${label} · lesson ${lessons.indexOf(lesson) + 1} of ${lessons.length}`
+  if (lesson.reference)
+    return void children.unshift(h('p.kicker.reference', `${label} · reference`))
+  const at = lessons.indexOf(lesson)
+  const place = `${label} · lesson ${at + 1} of ${lessons.length}`
   children.unshift(h('p.kicker', place, minutes ? h('span.minutes', ` ${minutes} min`) : null))
+  const before = lessons[at - 1]
+  if (lesson.continues && before) children.push(continuesNote(before))
   if (objectives.length === 0) return
   const items = objectives.map((objective) => h('li', objective))
   children.push(h('div.objectives', h('p', 'After this lesson, you can'), h('ul', items)))
@@ -68,6 +82,13 @@ function fillNeighbour(page: Root, link: string, lesson: OwnLesson | undefined):
   setProperties(page, link, { href: lesson.href })
   setText(page, `${link} .link-title`, lesson.title)
 }
+
+const continuesNote = ({ href, title }: OwnLesson) =>
+  h('p.continues', [
+    'This lesson continues ',
+    h('a', { href }, title),
+    ', in the same running lab. If you have ended or reset that lab, do the earlier tasks again first.',
+  ])
 
 const mistakeNote = (mistake: AuthorMistake) =>
   h('p.lesson-mistake', h('strong', mistakeText(mistake)), mistake.hint)

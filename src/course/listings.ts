@@ -1,21 +1,33 @@
 /** Replaces halab's lessons by those of another course, wherever a built page lists or counts them. */
 import type { Root } from 'hast'
 import { select } from 'hast-util-select'
+import { splitFacts } from '../wire/lesson-parts.ts'
 import { counted } from '../words.ts'
 import { remove, repeat, setProperties, setText } from './html.ts'
-import { type Outline, lessonsIn } from './outline.ts'
+import { type Outline, type OwnLesson, countedIn, lessonsIn } from './outline.ts'
+
+/** The lessons as the page's scripts and the server know them, without the reference pages. */
+export function listed(lessons: readonly OwnLesson[]) {
+  return countedIn(lessons).map((lesson) => {
+    const { id, href, title, lab } = lesson
+    return { id, href, title, lab, questions: [], ...splitFacts(lesson, lessons) }
+  })
+}
+
+const countedModules = ({ modules }: Outline) =>
+  modules
+    .map(({ label, lessons }) => ({ label, lessons: listed(lessons) }))
+    .filter(({ lessons }) => lessons.length > 0)
 
 export function fillListings(page: Root, outline: Outline): void {
-  const course = outline.modules.map(({ label, lessons }) => ({
-    label,
-    lessons: lessons.map(({ id, href, title, lab }) => ({ id, href, title, lab, questions: [] })),
-  }))
+  const course = countedModules(outline)
   setProperties(page, '[data-course]', { dataCourse: JSON.stringify(course) })
   if (select('course-progress', page)) fillHeader(page, outline)
   if (select('resume-lesson', page)) fillFrontPage(page, outline)
   if (select('my-progress', page)) fillProgress(page, outline)
   if (select('certificate-page', page)) {
     setText(page, '.certificate-head > p:last-child', outline.title)
+    remove(page, '.certificate-rule')
     setProperties(page, 'certificate-page', { dataTitle: outline.title })
   }
 }
@@ -33,8 +45,8 @@ function fillFrontPage(page: Root, outline: Outline): void {
   setText(page, 'title', title)
   setText(page, '.hero h1', title)
   setText(page, '.hero h1 + p', description)
-  remove(page, 'meta[property], meta[name=description]')
-  const [first] = lessonsIn(outline)
+  remove(page, 'meta[property], meta[name=description], .way-in')
+  const [first] = countedIn(lessonsIn(outline))
   if (first) setProperties(page, 'a.begin', { href: first.href })
   else remove(page, 'resume-lesson')
   repeat(page, '.course > section', outline.modules, (section, { label, lessons }) => {
@@ -43,7 +55,9 @@ function fillFrontPage(page: Root, outline: Outline): void {
       setProperties(item, 'a', { href: lesson.href })
       setText(item, '.title', lesson.title)
       setText(item, '.about', lesson.description ?? '')
-      setText(item, '.facts > span', lesson.minutes ? `${lesson.minutes} min` : '')
+      const time = lesson.minutes ? `${lesson.minutes} min` : ''
+      setText(item, '.facts > span', lesson.reference ? 'reference' : time)
+      if (lesson.continues) remove(item, 'lesson-start')
       setProperties(item, 'lesson-start', { dataTitle: lesson.title })
       if (lesson.lab === undefined) remove(item, '[data-lab]')
       else setProperties(item, '[data-lab]', { dataLab: lesson.lab })
@@ -51,7 +65,8 @@ function fillFrontPage(page: Root, outline: Outline): void {
   })
 }
 
-function fillProgress(page: Root, { modules }: Outline): void {
+function fillProgress(page: Root, outline: Outline): void {
+  const modules = countedModules(outline)
   const first = modules[0]?.lessons[0]
   setText(page, '.resume-place', modules[0]?.label ?? '')
   setText(page, '.resume-lesson', first?.title ?? '')

@@ -24,6 +24,8 @@ const FRONT_MATTER = object({
   // A lesson belongs to the module of its folder. The field is accepted, because halab's own lessons have it.
   module: text.optional(),
   lab: text.optional(),
+  continues: text.optional(),
+  reference: z.boolean().optional(),
   minutes: z.number().positive('must be a number above 0').optional(),
   objectives: z.array(text).optional(),
   sidebar: object({ order: z.number() }).optional(),
@@ -82,6 +84,10 @@ export async function readOutline(root: string): Promise<Outline> {
 
 export const lessonsIn = ({ modules }: Outline): readonly OwnLesson[] =>
   modules.flatMap(({ lessons }) => lessons)
+
+/** The lessons that progress counts: all but the reference pages. */
+export const countedIn = (lessons: readonly OwnLesson[]): readonly OwnLesson[] =>
+  lessons.filter(({ reference }) => !reference)
 
 const rank = ({ sidebar }: OwnLesson): number => sidebar?.order ?? Number.MAX_SAFE_INTEGER
 const idOf = (name: string): string => name.replace(/\.mdx?$/, '')

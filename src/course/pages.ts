@@ -6,7 +6,7 @@ import { toHtml } from 'hast-util-to-html'
 import { htmlToHast } from 'satteri'
 import { lessonBody } from './lesson-body.ts'
 import { fillLesson } from './lesson-page.ts'
-import { fillListings } from './listings.ts'
+import { fillListings, listed } from './listings.ts'
 import { type Outline, lessonsIn, readOutline } from './outline.ts'
 
 export interface CoursePage {
@@ -25,12 +25,18 @@ export interface CoursePages {
 const LISTS: ReadonlyMap<string, (outline: Outline) => unknown> = new Map([
   [
     '/course.json',
-    (outline: Outline): unknown => lessonsIn(outline).map(({ id, lab = null }) => ({ id, lab })),
+    (outline: Outline): unknown =>
+      listed(lessonsIn(outline)).map(({ id, lab = null, partTasks }) => ({ id, lab, partTasks })),
   ],
   [
     '/lessons.json',
     (outline: Outline): unknown =>
-      lessonsIn(outline).map(({ href, title, lab }) => ({ href, title, lab })),
+      listed(lessonsIn(outline)).map(({ href, title, lab, firstPart }) => ({
+        href,
+        title,
+        lab,
+        firstPart,
+      })),
   ],
 ])
 

@@ -1,59 +1,71 @@
 /** The lessons in reading order, for the front page, the line above a lesson's title and the progress line. */
 import { getCollection } from 'astro:content'
-import { modules } from './modules.ts'
-import type { CourseOutline, OutlineLesson, OutlineModule } from './progress/outline.ts'
+import { mistakeInPart, splitFacts } from '../wire/lesson-parts.ts'
+import { type Module, modules } from './modules.ts'
+import type { CourseOutline, OutlineLesson } from './progress/outline.ts'
 
-interface Lesson extends OutlineLesson {
+export interface Lesson extends OutlineLesson {
   readonly description: string | undefined
-  readonly module: string
   readonly minutes: number | undefined
-  readonly order: number
 }
-interface CourseModule extends OutlineModule {
-  readonly id: string
+interface CourseModule extends Module {
   readonly lessons: readonly Lesson[]
+  /** Pages to look things up in. Progress and times do not count them. */
+  readonly references: readonly Lesson[]
 }
 
-/** The modules that have lessons. Lessons are in the order of Starlight's sidebar: `sidebar.order`, then path. */
+/**
+ * The modules that have pages. These are in the order of Starlight's sidebar: `sidebar.order`, then path. Throws if a
+ * `continues` is wrong, which fails the build.
+ */
 export async function courseModules(): Promise<readonly CourseModule[]> {
-  const entries = await getCollection('docs')
-  const lessons = entries.map(({ id, data, body = '' }): Lesson => ({
+  const entries = (await getCollection('docs')).map(({ id, data, body = '' }) => ({
+    ...data,
     id,
-    href: `/${id}/`,
-    title: data.title,
-    description: data.description,
-    module: data.module ?? id.split('/')[0] ?? '',
-    lab: data.lab,
-    minutes: data.minutes,
+    source: body,
+    module: data.module ?? id.split('/')[0],
     order: data.sidebar.order ?? Number.MAX_SAFE_INTEGER,
-    questions: [...body.matchAll(/<Question\s[^>]*?\bid="([^"]+)"/g)].map(([, id = '']) => id),
   }))
-  return modules
-    .map(({ id, label }) => ({
-      id,
-      label,
-      lessons: lessons
-        .filter((lesson) => lesson.module === id)
-        .sort((a, b) => a.order - b.order || a.id.localeCompare(b.id)),
-    }))
-    .filter(({ lessons }) => lessons.length > 0)
+  entries.sort((a, b) => a.order - b.order || a.id.localeCompare(b.id))
+  return modules.flatMap((module) => {
+    const pages = entries.filter((entry) => entry.module === module.id)
+    const read = (entry: (typeof pages)[number]): Lesson => {
+      const { id, title, description, lab, minutes, source } = entry
+      const mistake = mistakeInPart(entry, pages)
+      if (mistake) throw new Error(`content/${id}: continues: ${mistake}`)
+      const asked = [...source.matchAll(/<Question\s[^>]*?\bid="([^"]+)"/g)]
+      const questions = asked.map(([, question = '']) => question)
+      const split = splitFacts(entry, pages)
+      return { id, href: `/${id}/`, title, description, lab, minutes, questions, ...split }
+    }
+    const lessons = pages.filter(({ reference }) => !reference).map(read)
+    const references = pages.filter(({ reference }) => reference).map(read)
+    return pages.length === 0 ? [] : [{ ...module, lessons, references }]
+  })
+}
+
+/** All lessons, without the reference pages. */
+export async function courseLessons(): Promise<readonly Lesson[]> {
+  return (await courseModules()).flatMap(({ lessons }) => lessons)
 }
 
 /** The outline of the course, which the page compares with the learner's progress. */
 export async function courseOutline(): Promise<CourseOutline> {
-  return (await courseModules()).map(({ label, lessons }) => ({
-    label,
-    lessons: lessons.map(({ id, href, title, lab, questions }) => ({
-      ...{ id, href, title, lab, questions },
-    })),
-  }))
+  return (await courseModules())
+    .filter(({ lessons }) => lessons.length > 0)
+    .map(({ label, track, lessons }) => ({
+      label,
+      ...(track && { track }),
+      lessons: lessons.map(({ description: _about, minutes: _minutes, ...lesson }) => lesson),
+    }))
 }
 
-/** Finds the position of a lesson in the course: its module, and its number in the module. */
+/** Finds the position of a page in the course: its module, and its number there. A reference page has no `lesson`. */
 export async function placeOf(id: string) {
   for (const module of await courseModules()) {
     const index = module.lessons.findIndex((lesson) => lesson.id === id)
-    if (index >= 0) return { module, lesson: module.lessons[index], n: index + 1 }
+    if (index >= 0 || module.references.some((page) => page.id === id))
+      return { module, lesson: module.lessons[index], n: index + 1 }
   }
   return null
 }

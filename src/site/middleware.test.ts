@@ -15,3 +15,7 @@ test('a browser that translates a page does not translate its commands', async (
   )
   expect(await served('{"a":"<code>"}', 'application/json')).toBe('{"a":"<code>"}')
 })
+
+test('the keyboard can reach a table, to scroll it', async () => {
+  expect(await served('<table><tr>', 'text/html')).toBe('<table tabindex="0"><tr>')
+})

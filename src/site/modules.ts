@@ -1,11 +1,24 @@
-/** The course's modules, in reading order; `id` is the folder in `content/`. */
-export const modules = [
+export interface Module {
+  /** The folder in `content/`. */
+  readonly id: string
+  readonly label: string
+  /** Marks a module that only some readers need, and says which. */
+  readonly optional?: string
+  /**
+   * The certificate needs the labs of all modules without a track, and those of one whole track. So a course with a new
+   * track does not take the certificate from a learner who has earned it.
+   */
+  readonly track?: string
+}
+
+/** The course's modules, in reading order. */
+export const modules: readonly Module[] = [
   { id: 'start', label: 'Start' },
   { id: 'api-server', label: 'The API server' },
   { id: 'leader-election', label: 'Leader election' },
   { id: 'etcd', label: 'etcd' },
   { id: 'nodes', label: 'Nodes and workloads' },
-  { id: 'knative', label: 'Knative Serving' },
-  { id: 'linkerd', label: 'Linkerd' },
-  { id: 'production', label: 'In production' },
-] as const
+  { id: 'knative', label: 'Knative Serving', optional: 'if you run Knative', track: 'add-ons' },
+  { id: 'linkerd', label: 'Linkerd', optional: 'if you run Linkerd', track: 'add-ons' },
+  { id: 'production', label: 'In production', track: 'production' },
+]

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { type LessonPart, mistakeInPart, partsOf } from './lesson-parts.ts'
+import { type LessonPart, hasFinished, mistakeInPart, partsOf, splitFacts } from './lesson-parts.ts'
 
 const course: readonly LessonPart[] = [
   { id: 'alone', lab: 'a' },
@@ -24,4 +24,31 @@ test.each([
 ])('a last lesson with %j is a mistake', (fields, words) => {
   const last = { id: 'last', ...fields }
   expect(mistakeInPart(last, [...course, last])).toContain(words)
+})
+
+test('later parts know the first one, and all but the last know their tasks', () => {
+  const written = course.map((lesson) => ({
+    ...lesson,
+    source: `<Task id="${lesson.id}-a" title="A" />\n<Task\n  title="B"\n  id="${lesson.id}-b">`,
+  }))
+  expect(written.map((lesson) => splitFacts(lesson, written))).toEqual([
+    {},
+    { partTasks: ['one-a', 'one-b'] },
+    { firstPart: 'one', partTasks: ['two-a', 'two-b'] },
+    { firstPart: 'one' },
+    {},
+  ])
+})
+
+test('a part is finished with its own tasks, and the last one only with the whole lab', () => {
+  const tasks = [
+    { id: 'x', status: 'pass' },
+    { id: 'y', status: 'fail' },
+  ]
+  const work = { passed: [], lab: 'b', tasks }
+  expect(hasFinished({ lab: 'b', partTasks: ['x'] }, work)).toBe(true)
+  expect(hasFinished({ lab: 'b', partTasks: ['x', 'y'] }, work)).toBe(false)
+  expect(hasFinished({ lab: 'a', partTasks: ['x'] }, work)).toBe(false)
+  expect(hasFinished({ lab: 'b' }, work)).toBe(false)
+  expect(hasFinished({ lab: 'b' }, { ...work, passed: ['b'] })).toBe(true)
 })

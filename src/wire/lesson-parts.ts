@@ -22,6 +22,49 @@ export function partsOf<T extends LessonPart>(lesson: T, course: readonly T[]): 
   return course.slice(from, to)
 }
 
+/** What the lists of lessons say about a part. A lesson that is not split has neither field. */
+export interface SplitFacts {
+  /**
+   * Id of the first part, on every later one. Answers and predictions of all parts are stored under this id, so they
+   * stay when a lesson is split, or when a question moves to another part.
+   */
+  readonly firstPart?: string | undefined
+  /** Ids of the tasks that have their cards in this part. The last part has no list: it ends when the lab is passed. */
+  readonly partTasks?: readonly string[] | undefined
+}
+
+/** `source` is the lesson's MDX. */
+export function splitFacts<T extends LessonPart & { readonly source: string }>(
+  lesson: T,
+  course: readonly T[],
+): SplitFacts {
+  const parts = partsOf(lesson, course)
+  const cards = [...lesson.source.matchAll(/<Task\s(?:[^>]*?\s)?id=["']([^"']+)/g)]
+  return {
+    ...(lesson !== parts[0] && { firstPart: parts[0]?.id }),
+    ...(lesson !== parts.at(-1) && { partTasks: cards.map(([, id = '']) => id) }),
+  }
+}
+
+/** A learner's work: the labs that were passed, and the lab that is running now with its tasks. */
+interface Work {
+  readonly passed: readonly string[]
+  readonly lab: string | null
+  readonly tasks: readonly { readonly id: string; readonly status: string }[]
+}
+
+/** True if the learner has passed the lesson's lab or, in a part that is not the last one, the tasks of that part. */
+export function hasFinished(
+  { lab, partTasks = [] }: Pick<LessonPart, 'lab'> & SplitFacts,
+  work: Work,
+): boolean {
+  if (!lab) return false
+  if (work.passed.includes(lab)) return true
+  const isPassed = (task: string) =>
+    work.tasks.some(({ id, status }) => id === task && status === 'pass')
+  return work.lab === lab && partTasks.length > 0 && partTasks.every(isPassed)
+}
+
 /** Says what is wrong with the lesson's `continues`; null if nothing is. */
 export function mistakeInPart<T extends LessonPart>(
   lesson: T,

@@ -7,7 +7,7 @@ export interface SeatFacts {
   readonly hasFlag: boolean
   /** Whether a page of the learner is connected. */
   readonly isHere: boolean
-  /** Whether the learner has passed the lab of the class's lesson. */
+  /** Whether the learner has passed the lab of the class's lesson, or the tasks of that part of a lesson. */
   readonly isDone: boolean
   /** Time since the learner last did something; null if nothing is known yet. */
   readonly quietMs: number | null

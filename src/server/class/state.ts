@@ -13,6 +13,7 @@ import {
 } from '../../wire/class-api.ts'
 import type { SendingSummary } from '../../wire/outbox-api.ts'
 import type { Results } from '../../wire/results.ts'
+import { hasFinished } from '../../wire/lesson-parts.ts'
 import type { Progress } from '../../wire/server-api.ts'
 import type { Person } from '../people/person.ts'
 import type { CourseLesson } from '../pool/course.ts'
@@ -117,13 +118,13 @@ function tileOf(
     Date.parse(member.joinedAt),
     ...labs.map(({ at }) => Date.parse(at)),
   )
-  const classLab = course.find(({ id }) => id === record.lesson)?.lab
+  const classLesson = course.find(({ id }) => id === record.lesson)
   const open = tasks.find(({ status }) => status !== 'pass')
   const activeAtMs = doing.activeAtMs ?? (report?.activeAt ? Date.parse(report.activeAt) : null)
   const standing = standingOf({
     hasFlag: member.flag !== null,
     isHere: socketsOf(member.id) > 0,
-    isDone: classLab !== undefined && classLab !== null && passed.includes(classLab),
+    isDone: classLesson !== undefined && hasFinished(classLesson, { passed, lab, tasks }),
     quietMs: activeAtMs === null ? null : now() - activeAtMs,
     sinceProgressMs: now() - progressAtMs,
     tries: Math.max(0, ...doing.tries.values()),

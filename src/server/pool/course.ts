@@ -2,13 +2,20 @@ import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { z } from 'zod'
 import type { CoursePages } from '../../course/index.ts'
+import type { SplitFacts } from '../../wire/lesson-parts.ts'
 
-export interface CourseLesson {
+export interface CourseLesson extends Pick<SplitFacts, 'partTasks'> {
   readonly id: string
   readonly lab: string | null
 }
 
-const course = z.array(z.object({ id: z.string(), lab: z.string().nullable() }))
+const course = z.array(
+  z.object({
+    id: z.string(),
+    lab: z.string().nullable(),
+    partTasks: z.array(z.string()).optional(),
+  }),
+)
 
 /** The lessons in reading order, of `pages` or else of the built site; empty if the site does not list them. */
 export async function readCourse(

@@ -5,16 +5,15 @@ import { labState } from '../lab-state/store.ts'
 import type { Desk } from './desk.ts'
 import { openDialog } from './dialog.ts'
 import { field, select } from './fields.ts'
+import { oneForEachLab } from '../progress/outline.ts'
 import { chosenLessons, lessonOf } from './seats.ts'
 
 export function openLabsDialog(desk: Desk) {
   const { lesson, lessons, seats, seatLimit, rosterSize, labs } = desk.state()
   const known = new Map(labState().labs.map(({ id, title }) => [id, title]))
-  const options = chosenLessons(desk.course, lessons)
-    .flatMap((module) => module.lessons)
-    .flatMap(({ lab, title }) =>
-      lab === undefined ? [] : [[lab, known.get(lab) ?? title] as const],
-    )
+  const options = oneForEachLab(
+    chosenLessons(desk.course, lessons).flatMap((module) => module.lessons),
+  ).map(({ lab, title }) => [lab, known.get(lab) ?? title] as const)
   const lab = select(options, lessonOf(desk.course, lesson)?.lab)
   const count = el('input', {
     ...{ type: 'number', required: true },

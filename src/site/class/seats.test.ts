@@ -78,3 +78,10 @@ test('a class without a choice of lessons has the whole course', () => {
   expect(lessonTitle(course, 'etcd/quorum')).toBe('Quorum')
   expect(lessonTitle(course, 'no/longer')).toBe('no/longer')
 })
+
+test('a class that has chosen a lesson keeps all of it when the lesson is split', () => {
+  const part = (id: string) => ({ id, href: `/${id}/`, title: id, lab: 'l', questions: [] })
+  const lessons = [part('other'), part('one'), { ...part('two'), firstPart: 'one' }]
+  for (const chosen of ['one', 'two'])
+    expect(chosenLessons([{ label: 'M', lessons }], [chosen])[0]?.lessons).toEqual(lessons.slice(1))
+})

@@ -6,7 +6,8 @@ import {
   type SeatStanding,
   type SeatTile,
 } from '../../wire/class-api.ts'
-import type { CourseOutline } from '../progress/outline.ts'
+import { hasFinished } from '../../wire/lesson-parts.ts'
+import type { CourseOutline, OutlineLesson } from '../progress/outline.ts'
 
 /** What the person who looks at the class has chosen to see. */
 export interface SeatFilter {
@@ -75,13 +76,13 @@ export function helpQueue(seats: readonly SeatTile[]): readonly SeatTile[] {
     .sort((a, b) => since(a).localeCompare(since(b)) || a.seat - b.seat)
 }
 
-/** How many learners have passed the lab of the class's lesson; null if the class is on no lesson with a lab. */
+/** How many learners have finished the class's lesson; null if the class is on no lesson with a lab. */
 export function doneWithLesson(
   { seats, lesson }: Pick<ClassState, 'seats' | 'lesson'>,
   course: CourseOutline,
 ): number | null {
-  const lab = lessonOf(course, lesson)?.lab
-  return lab === undefined ? null : seats.filter(({ passed }) => passed.includes(lab)).length
+  const found = lessonOf(course, lesson)
+  return found?.lab === undefined ? null : seats.filter((seat) => hasFinished(found, seat)).length
 }
 
 export function lessonOf(course: CourseOutline, id: string | null) {
@@ -93,13 +94,19 @@ export function lessonTitle(course: CourseOutline, id: string | null): string {
   return id === null ? '' : (lessonOf(course, id)?.title ?? id)
 }
 
-/** The course without the lessons that the class leaves out. An empty choice means the whole course. */
+/**
+ * The course without the lessons that the class leaves out. An empty choice means the whole course. The parts of a split
+ * lesson share a lab, so a class has all of them or none.
+ */
 export function chosenLessons(course: CourseOutline, chosen: readonly string[]): CourseOutline {
   if (chosen.length === 0) return course
+  const wholeOf = ({ id, firstPart }: OutlineLesson) => firstPart ?? id
+  const all = course.flatMap(({ lessons }) => lessons)
+  const wanted = all.filter(({ id }) => chosen.includes(id)).map(wholeOf)
   return course
     .map(({ label, lessons }) => ({
       label,
-      lessons: lessons.filter(({ id }) => chosen.includes(id)),
+      lessons: lessons.filter((lesson) => wanted.includes(wholeOf(lesson))),
     }))
     .filter(({ lessons }) => lessons.length > 0)
 }

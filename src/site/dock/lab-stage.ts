@@ -5,6 +5,7 @@ import { startLab } from '../lab-state/actions.ts'
 import { button, el, setAttributes, setText, setWords } from '../elements/dom.ts'
 import { errorBlock } from '../elements/error-block.ts'
 import { otherRun } from './other-run.ts'
+import { pageFacts } from '../lab-state/page.ts'
 import {
   type LabState,
   installationOf,
@@ -136,7 +137,9 @@ function sceneKey(
   if (scene === 'elsewhere') return `${scene} ${run?.name ?? ''}`
   if (scene !== 'start') return scene
   const others = otherRuns.map(({ name }) => name)
-  return [scene, lab, labs.length, endedRun?.name, passedLabs.length, ...others].join(' ')
+  // The parts of a split lesson have the same lab, but not the same next lesson.
+  const { lesson } = pageFacts()
+  return [scene, lab, lesson, labs.length, endedRun?.name, passedLabs.length, ...others].join(' ')
 }
 
 const PANELS: Record<
@@ -255,11 +258,11 @@ function passedWords({ lab, passedLabs, labResults }: LabState): string | null {
 
 function nextLesson(lab: string | null): HTMLElement {
   const link = el('a', { class: 'btn', hidden: true })
-  void import('../lab-state/course-lessons.ts').then(async ({ lessonAfterLab }) => {
-    const lesson = lab === null ? undefined : await lessonAfterLab(lab)
+  void import('../lab-state/course-lessons.ts').then(async ({ stepAfter }) => {
+    const lesson = lab === null ? undefined : await stepAfter(lab)
     if (!lesson) return
     setAttributes(link, { href: lesson.href, hidden: false })
-    setText(link, `Next lesson: ${lesson.title}`)
+    setText(link, `${lesson.label}: ${lesson.title}`)
   })
   return link
 }

@@ -25,9 +25,17 @@ export function pageFacts(): PageFacts {
   }
 }
 
-/** Path of the lesson on the page. `location` still has the previous page's path while the router swaps the pages. */
-export function lessonPath(): string {
-  return `/${meta('lesson') ?? ''}/`
+/**
+ * Id of the lesson under which the page's answers and predictions are stored: the first part of a split lesson, and
+ * otherwise the lesson itself.
+ */
+export function wholeLesson(): string | null {
+  return meta('first-part') ?? meta('lesson')
+}
+
+/** Ids of the tasks of the page's part of a split lesson. Empty for the last part, and for a lesson that is not split. */
+export function partTasks(): readonly string[] {
+  return meta('part-tasks')?.split(' ') ?? []
 }
 
 /** Calls `listener` now and after each page change by the router. */

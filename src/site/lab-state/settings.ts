@@ -12,6 +12,7 @@ type Setting =
   | 'certificate-name'
   | 'key-bar'
   | 'terminal-names'
+  | 'route'
   | 'beside'
   | 'beside-front'
   | 'beside-share'

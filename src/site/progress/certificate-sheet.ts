@@ -9,8 +9,9 @@ import { day } from './words.ts'
 export function certificateText({ complete, tallies }: Certificate, title?: string): string {
   const course = title ? `the course “${title}”` : 'the course in Kubernetes high availability'
   const { done, of } = tallies.labs
+  const all = of === 1 ? 'its lab' : `all ${of} labs`
   return complete
-    ? `has worked through ${course} and passed ${of === 1 ? 'its lab' : `all ${of} labs`} on real control planes.`
+    ? `has worked through ${course} and passed ${done === of ? all : `${done} of its ${of} labs`} on real control planes.`
     : `has passed ${done} of ${counted(of, 'lab')} of ${course} so far, on real control planes.`
 }
 

@@ -63,3 +63,30 @@ test('a certificate without progress has no dates', () => {
   const nothing = { passedLabs: [], labResults: [], lessons: [], questions: [], solutions: [] }
   expect(certificateOf(course, nothing, () => 7)).toMatchObject({ first: null, last: null })
 })
+
+test.each([
+  [['base', 'knative', 'linkerd'], true],
+  [['base', 'drills'], true],
+  [['base', 'knative'], false],
+  [['base'], false],
+  [['knative', 'linkerd', 'drills'], false],
+])('a certificate needs the basic labs and one whole track: %j', (passedLabs, complete) => {
+  const module = (lab: string) => ({
+    label: lab,
+    lessons: [{ id: lab, href: `/${lab}/`, title: lab, lab, questions: [] }],
+  })
+  const tracks = [
+    module('base'),
+    { ...module('knative'), track: 'add-ons' },
+    { ...module('linkerd'), track: 'add-ons' },
+    { ...module('drills'), track: 'production' },
+  ]
+  expect(certificateOf(tracks, { ...known, passedLabs }, () => 7).complete).toBe(complete)
+})
+
+test('the lab of a split lesson is listed once', () => {
+  const first = { id: 'a', href: '/a/', title: 'A', lab: 'tour', questions: [] }
+  const lessons = [first, { ...first, id: 'b', title: 'B', firstPart: 'a' }]
+  const [module] = certificateOf([{ label: 'M', lessons }], known, () => 3).modules
+  expect(module).toMatchObject({ labs: { done: 1, of: 1 }, passed: [{ title: 'A' }] })
+})

@@ -6,6 +6,7 @@ import {
   type OutlineModule,
   type Tallies,
   type Tally,
+  oneForEachLab,
   standingOf,
   talliesOf,
 } from './outline.ts'
@@ -19,7 +20,7 @@ export interface CertifiedModule {
   readonly passed: readonly PassedLab[]
 }
 export interface Certificate {
-  /** True if every lab was passed. */
+  /** True if the labs of all modules without a track were passed, and those of one whole track. */
   readonly complete: boolean
   readonly tallies: Tallies
   readonly modules: readonly CertifiedModule[]
@@ -36,15 +37,28 @@ export function certificateOf(
   const lessons = course.flatMap((module) => module.lessons)
   const tallies = talliesOf(lessons, known, pointsOf)
   const { first, last } = daysOf(known)
-  const { done, of } = tallies.labs
   const modules = course.map((module) => certifiedModule(module, known))
-  return { complete: of > 0 && done === of, tallies, modules, first, last }
+  return { complete: isComplete(course, known), tallies, modules, first, last }
+}
+
+function isComplete(course: CourseOutline, { passedLabs }: Known): boolean {
+  const labsOf = (track: string | undefined) =>
+    course
+      .filter((module) => module.track === track)
+      .flatMap(({ lessons }) => lessons.flatMap(({ lab }) => lab ?? []))
+  const arePassed = (labs: readonly string[]) =>
+    labs.length > 0 && labs.every((lab) => passedLabs.includes(lab))
+  const tracks = course.flatMap(({ track }) => track ?? [])
+  return (
+    arePassed(labsOf(undefined)) &&
+    (tracks.length === 0 || tracks.some((track) => arePassed(labsOf(track))))
+  )
 }
 
 function certifiedModule({ label, lessons }: OutlineModule, known: Known): CertifiedModule {
-  const passed = lessons.flatMap((lesson): PassedLab[] => {
+  const passed = oneForEachLab(lessons).flatMap((lesson): PassedLab[] => {
     const { standing, result } = standingOf(lesson, known)
-    if (standing !== 'done' || lesson.lab === undefined || !result) return []
+    if (standing !== 'done' || !result) return []
     const { score, max, at } = result
     return [{ title: lesson.title, score, max, at }]
   })

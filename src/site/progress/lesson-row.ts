@@ -11,8 +11,13 @@ export function renderLesson(row: Element, lesson: OutlineLesson, state: LabStat
   const words = row.querySelector('.standing')
   if (words) setText(words, standing)
   const { length: asked } = lesson.questions
-  const points = pointsWords(labPoints(state.labs, lesson.lab), result)
-  const noted = solutionWords(solution, standing === 'done' ? result?.at : undefined)
+  // The result of a split lesson's lab is shown once, beside the first part.
+  const isLaterPart = lesson.firstPart !== undefined
+  const points = isLaterPart
+    ? 'the same as above'
+    : pointsWords(labPoints(state.labs, lesson.lab), result)
+  const noted =
+    !isLaterPart && solutionWords(solution, standing === 'done' ? result?.at : undefined)
   row
     .querySelector('.lesson-facts')
     ?.replaceChildren(

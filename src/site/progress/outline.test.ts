@@ -61,3 +61,27 @@ test('totals count only what the current course contains, not answers from an ea
     questions: { done: 1, of: 3 },
   })
 })
+
+test('a split lesson counts its lab once, and finds the answers from before the split', () => {
+  const second = { ...lesson('second', 'loss', ['moved']), firstPart: 'first' }
+  const parts = [lesson('first', 'loss', ['stayed']), second]
+  const read: Known = { ...nothing, lessons: [seen('first', '2026-01-02', '2026-01-02')] }
+  expect(standingOf(second, read).standing).toBe('started')
+  expect(standingOf(second, { ...nothing, lessons: [seen('first', '2026-01-02')] }).standing).toBe(
+    'open',
+  )
+  const known: Known = {
+    ...read,
+    passedLabs: ['loss'],
+    labResults: [{ lab: 'loss', score: 5, max: 5, at: '2026-01-02' }],
+    questions: ['stayed', 'moved'].map((question) => ({
+      ...{ lesson: 'first', question, given: [], right: true, at: '2026-01-02' },
+    })),
+  }
+  expect(talliesOf(parts, known, () => 5)).toEqual({
+    lessons: { done: 2, of: 2 },
+    labs: { done: 1, of: 1 },
+    points: { done: 5, of: 5 },
+    questions: { done: 2, of: 2 },
+  })
+})

@@ -2,6 +2,7 @@
  * Compares the course with the learner's progress, for the front page, the progress page and the certificate. All
  * functions are pure.
  */
+import type { SplitFacts } from '../../wire/lesson-parts.ts'
 import type {
   LabProgress,
   LessonProgress,
@@ -9,7 +10,7 @@ import type {
   SolutionProgress,
 } from '../../wire/server-api.ts'
 
-export interface OutlineLesson {
+export interface OutlineLesson extends SplitFacts {
   /** Id of the lesson, as in the page's address, e.g. `etcd/quorum`. */
   readonly id: string
   readonly href: string
@@ -20,9 +21,22 @@ export interface OutlineLesson {
 }
 export interface OutlineModule {
   readonly label: string
+  /** The certificate needs only one of the course's tracks; see `../modules.ts`. */
+  readonly track?: string
   readonly lessons: readonly OutlineLesson[]
 }
 export type CourseOutline = readonly OutlineModule[]
+
+/** The first lesson of each lab. The parts of a split lesson have the same lab, which counts only once. */
+export function oneForEachLab(
+  lessons: readonly OutlineLesson[],
+): readonly (OutlineLesson & { readonly lab: string })[] {
+  return lessons.flatMap(({ lab, ...lesson }, index) =>
+    lab !== undefined && lessons.findIndex((each) => each.lab === lab) === index
+      ? [{ ...lesson, lab }]
+      : [],
+  )
+}
 
 /** The learner's progress. `LabState` contains these fields. */
 export interface Known {
@@ -50,13 +64,16 @@ export interface LessonStanding {
  */
 export function standingOf(lesson: OutlineLesson, known: Known): LessonStanding {
   const seen = known.lessons.find(({ id }) => id === lesson.id)
+  const whole = lesson.firstPart ?? lesson.id
+  // Before a lesson was split, the end of its first part was the end of all parts.
+  const isReached = known.lessons.some(({ id, doneAt }) => id === whole && doneAt !== null)
   const result = known.labResults.find(({ lab }) => lab === lesson.lab)
   const answered = known.questions.filter(
-    (each) => each.lesson === lesson.id && lesson.questions.includes(each.question),
+    (each) => each.lesson === whole && lesson.questions.includes(each.question),
   )
   const done =
     lesson.lab === undefined ? Boolean(seen?.doneAt) : known.passedLabs.includes(lesson.lab)
-  const begun = seen !== undefined || result !== undefined || answered.length > 0
+  const begun = seen !== undefined || isReached || result !== undefined || answered.length > 0
   return {
     standing: done ? 'done' : begun ? 'started' : 'open',
     result,
@@ -121,10 +138,11 @@ export function talliesOf(
   known: Known,
   pointsOf: (lab: string) => number,
 ): Tallies {
-  const standings = lessons.map((lesson) => ({ lesson, ...standingOf(lesson, known) }))
-  const withLab = standings.flatMap(({ lesson: { lab }, ...rest }) =>
-    lab === undefined ? [] : [{ lab, ...rest }],
-  )
+  const standings = lessons.map((lesson) => standingOf(lesson, known))
+  const withLab = oneForEachLab(lessons).map((each) => ({
+    lab: each.lab,
+    ...standingOf(each, known),
+  }))
   const sum = (numbers: readonly number[]) => numbers.reduce((total, each) => total + each, 0)
   const isDone = ({ standing }: LessonStanding) => standing === 'done'
   return {

@@ -34,7 +34,7 @@ onPage(({ lesson }) => {
 }, new AbortController().signal)
 
 document.addEventListener('click', ({ target }) => {
-  if (target instanceof Element && target.closest('main a[rel=next]')) tell()
+  if (target instanceof Element && target.closest('main a[rel=next], .route-steps a')) tell()
 })
 
 keepReadingPlace()

@@ -19,7 +19,7 @@ class ResumeLesson extends HTMLElement {
       const place = resumeAt(course, state)
       if (!place) return
       setText(link, `${ACTIONS[place.why]}: ${place.lesson.title}`)
-      setAttributes(link, { href: whereLeft(place.lesson) })
+      setAttributes(link, { href: whereLeft(place.lesson), 'data-resumes': true })
     }, this.#abort.signal)
   }
 

@@ -4,11 +4,11 @@
  */
 import type { QuestionAnswer } from '../../wire/server-api.ts'
 import { put } from '../lab-state/api.ts'
-import { lessonPath, pageFacts } from '../lab-state/page.ts'
+import { wholeLesson } from '../lab-state/page.ts'
 import { readSetting, writeSetting } from '../lab-state/settings.ts'
 import { labState, subscribe, update } from '../lab-state/store.ts'
 
-const settingOf = (id: string) => `question:${lessonPath()}${id}` as const
+const settingOf = (id: string) => `question:/${wholeLesson()}/${id}` as const
 
 /** Calls `restore` with the answer that is stored in this browser, and again if the server has another answer. */
 export function keptAnswer(
@@ -19,7 +19,7 @@ export function keptAnswer(
   const here = readSetting(settingOf(id))
   let shown = here ?? ''
   if (here !== null) restore(parse(here))
-  const { lesson } = pageFacts()
+  const lesson = wholeLesson()
   subscribe(({ questions }) => {
     const there = questions.find((each) => each.lesson === lesson && each.question === id)
     const text = there && JSON.stringify(there.given)
@@ -32,7 +32,7 @@ export function keptAnswer(
 
 export function keepAnswer(id: string, answer: QuestionAnswer) {
   writeSetting(settingOf(id), JSON.stringify(answer.given))
-  const { lesson } = pageFacts()
+  const lesson = wholeLesson()
   const { session, questions } = labState()
   if (lesson === null || session !== 'open') return
   const kept = { lesson, question: id, at: new Date().toISOString(), ...answer }

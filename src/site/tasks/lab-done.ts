@@ -1,12 +1,13 @@
 /**
- * A message and a link to the next lesson, shown when all tasks are passed. If
+ * A message and a link to the next lesson, shown when all tasks are passed, or all of a part of a split lesson. If
  * the last task is passed while the page is open, there is also an animation.
  */
 import style from '../styles/lab-done.css?inline'
+import { hasFinished } from '../../wire/lesson-parts.ts'
 import { adoptStyles } from '../elements/adopt-styles.ts'
-import { lessonAfterLab } from '../lab-state/course-lessons.ts'
+import { stepAfter } from '../lab-state/course-lessons.ts'
 import { button, el, setAttributes, setText, svg } from '../elements/dom.ts'
-import { pageFacts } from '../lab-state/page.ts'
+import { pageFacts, partTasks } from '../lab-state/page.ts'
 import { type LabState, subscribe } from '../lab-state/store.ts'
 
 adoptStyles(style)
@@ -27,38 +28,43 @@ export function labDone(panels: HTMLElement, signal: AbortSignal): HTMLElement {
   const element = el('div', { class: 'lab-done' }, ring(), words, next, close)
   next.addEventListener('click', (event) => onNext(event, next.href))
   let of = ''
-  let before: boolean | null = null
+  let before: string | null = null
 
+  // The page is part of the state that is read here, and the store is updated after every change of the page.
   subscribe((state) => {
-    const done = allPassed(state)
-    if (done === before && of === state.run?.name) return
-    const seen = before === false && of === state.run?.name
-    before = done
-    of = state.run?.name ?? ''
-    const count = state.results?.tasks.length ?? 0
-    setText(words, done ? `${count === 1 ? 'The task is' : `All ${count} tasks are`} passed.` : '')
-    setAttributes(element, { 'data-done': done === true })
-    if (!done || !state.run) return
+    const now = doneWords(state)
+    const key = `${state.run?.name} ${pageFacts().lesson}`
+    if (now === before && of === key) return
+    const seen = before !== null && of === key
+    before = now
+    of = key
+    setText(words, now ?? '')
+    setAttributes(element, { 'data-done': Boolean(now) })
+    if (!now || !state.run) return
     void showNext(next, state.run.lab)
     if (seen) sweep(panels)
   }, signal)
   return element
 }
 
-/** True if all tasks of the lab are passed. Null if there are no results yet. */
-function allPassed({ results }: LabState): boolean | null {
+/** Says that the lab is passed, or the page's part of it. Empty if neither is, and null if there are no results yet. */
+function doneWords({ results }: LabState): string | null {
   if (results === null || results.tasks.length === 0) return null
-  return results.tasks.every(({ status }) => status === 'pass')
+  const { lab, tasks } = results
+  if (tasks.every(({ status }) => status === 'pass'))
+    return `${tasks.length === 1 ? 'The task is' : `All ${tasks.length} tasks are`} passed.`
+  const part = { lab: pageFacts().lab, partTasks: partTasks() }
+  return hasFinished(part, { passed: [], lab, tasks }) ? 'The tasks of this part are passed.' : ''
 }
 
 async function showNext(link: HTMLAnchorElement, lab: string) {
-  const lesson = await lessonAfterLab(lab)
-  link.hidden = lesson === undefined
-  if (!lesson) return
-  link.href = lesson.href
+  const step = await stepAfter(lab)
+  link.hidden = step === undefined
+  if (!step) return
+  link.href = step.href
   link.replaceChildren(
-    'Next lesson: ',
-    el('strong', {}, lesson.title),
+    `${step.label}: `,
+    el('strong', {}, step.title),
     el('span', { 'aria-hidden': 'true' }, ' →'),
   )
 }

@@ -2,7 +2,7 @@
  * A prediction that the reader chooses before the experiment. The prediction is stored, and compared with the result.
  */
 import { setText } from '../elements/dom.ts'
-import { lessonPath, pageFacts } from '../lab-state/page.ts'
+import { pageFacts, wholeLesson } from '../lab-state/page.ts'
 import { readSetting, writeSetting } from '../lab-state/settings.ts'
 import { labState, subscribe } from '../lab-state/store.ts'
 
@@ -34,7 +34,7 @@ class PredictFirst extends HTMLElement {
   }
 
   get #key() {
-    return `predict:${lessonPath()}${this.dataset.predict ?? ''}` as const
+    return `predict:/${wholeLesson()}/${this.dataset.predict ?? ''}` as const
   }
 
   /** True if the reader has seen the result: the task that demonstrates it is passed, or the whole lab once was. */

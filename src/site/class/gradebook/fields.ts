@@ -8,6 +8,7 @@ import {
 import { el } from '../../elements/dom.ts'
 import type { Desk } from '../desk.ts'
 import { choice, field, select } from '../fields.ts'
+import { oneForEachLab } from '../../progress/outline.ts'
 import { chosenLessons } from '../seats.ts'
 
 interface GradebookFields {
@@ -26,9 +27,9 @@ const IDENTIFIERS: Readonly<Record<Identifier | '', string>> = {
 
 export function gradebookFields(desk: Desk): GradebookFields {
   const { lessons, rosterSize } = desk.state()
-  const labs = chosenLessons(desk.course, lessons)
-    .flatMap((module) => module.lessons)
-    .flatMap(({ lab, title }) => (lab === undefined ? [] : [[lab, title] as const]))
+  const labs = oneForEachLab(
+    chosenLessons(desk.course, lessons).flatMap((module) => module.lessons),
+  ).map(({ lab, title }) => [lab, title] as const)
   const format = select(Object.entries(FORMATS), rosterSize === null ? 'csv' : 'moodle')
   const lab = select([['', 'All labs that have results'], ...labs])
   const title = el('input', { type: 'text', maxlength: String(GRADEBOOK_INPUT.titleChars) })
