@@ -2,6 +2,7 @@
 import { existsSync, readdirSync } from 'node:fs'
 import starlight from '@astrojs/starlight'
 import { defineConfig } from 'astro/config'
+import { foldedBlocks } from './src/site/folded-blocks.ts'
 import { modules } from './src/site/modules.ts'
 import { runButtons } from './src/site/run-buttons.ts'
 import { wholeFlags } from './src/site/whole-flags.ts'
@@ -38,8 +39,11 @@ export default defineConfig({
         './src/site/styles/course.css',
         './src/site/styles/lesson.css',
         './src/site/styles/dock.css',
+        './src/site/styles/print.css',
+        './src/site/styles/reference.css',
       ],
       components: {
+        Footer: override('Footer'),
         Head: override('Head'),
         Header: override('Header'),
         Hero: override('Hero'),
@@ -51,12 +55,12 @@ export default defineConfig({
       routeMiddleware: './src/site/route-data.ts',
       sidebar: modules
         .filter(({ id }) => hasLessons(`./content/${id}`))
-        .map(({ id, label }) => ({
-          label,
+        .map(({ id, label, optional }) => ({
+          label: optional ? `${label} (optional)` : label,
           items: [{ autogenerate: { directory: `content/${id}` } }],
         })),
       expressiveCode: {
-        plugins: [runButtons(), wholeFlags()],
+        plugins: [runButtons(), foldedBlocks(), wholeFlags()],
         themes: ['github-dark-default'],
         defaultProps: {
           wrap: true,

@@ -5,6 +5,7 @@ import { toHtml } from 'hast-util-to-html'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { mistakeText } from '../grading/labs/load.ts'
 import { lessonBody } from './lesson-body.ts'
+import { courseMistakes } from './mistakes.ts'
 import { lessonsIn, readOutline } from './outline.ts'
 
 let root: string
@@ -32,6 +33,20 @@ test('a block that is run gets a button with its node and commands', async () =>
   expect(html).toContain('data-run-target="cp-1" data-run-enter="false"')
   expect(html).toContain('data-run-code="echo &#x22;<b>&#x22;"')
   expect(html).toContain('<code># why\necho "&#x3C;b>"</code>')
+})
+
+test('a block with the word fold is folded together with its button', async () => {
+  const { html, mistakes } = await rendered('```bash run fold\nls\n```')
+  expect(mistakes).toEqual([])
+  expect(html).toMatch(/<summary>Show the command<.summary>.*data-run-code="ls".*<.details>/)
+  expect((await rendered('```bash run expect="a fold b"\nls\n```')).html).not.toContain('<details')
+})
+
+test('the answer of a prediction can be opened without a script', async () => {
+  const { html } = await rendered(
+    '<Predict id="p" question="?" options={["a", "b"]} answer="b">Why.</Predict>',
+  )
+  expect(html).toMatch(/<summary>Show the answer<.summary><p><strong>b<.strong><.p>.*Why[.]/s)
 })
 
 test('the title of a task stays text', async () => {
@@ -85,5 +100,15 @@ test('modules and lessons are in the order that the author gave, even beside mis
   expect(outline.mistakes).toMatchObject([{ file: 'content/stray.md' }])
   expect(lessons[2]?.mistakes).toMatchObject([
     { line: 3, path: 'minuts', hint: expect.stringContaining('Did you mean minutes?') },
+  ])
+})
+
+test('a part that continues no lesson, and a reference page with a lab, are reported', async () => {
+  await write('content/a/part.md', '---\ntitle: Part\ncontinues: a/gone\n---\n')
+  await write('content/a/words.md', '---\ntitle: Words\nlab: x\nreference: true\n---\n')
+  const mistakes = await courseMistakes(root, { labs: [], broken: [] })
+  expect(mistakes.filter(({ path }) => path !== 'lab')).toMatchObject([
+    { file: 'content/a/part.md', line: 3, message: 'there is no lesson a/gone' },
+    { file: 'content/a/words.md', line: 4, message: 'a reference page cannot have a lab' },
   ])
 })
