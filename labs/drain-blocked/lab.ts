@@ -5,7 +5,7 @@ const SUM =
 
 export const lab = defineLab({
   id: 'drain-blocked',
-  title: 'A drain that does not end',
+  title: 'Draining a node',
   module: 'nodes',
   minutes: 20,
   topology: { controlPlanes: 1, workers: 3, etcd: 'stacked', balancers: 1 },

@@ -32,7 +32,7 @@ export const lab = defineLab({
         unanswered: [
           'Reads still work. Look for an object that is large and has been written often.',
           'The version of a key is the number of its writes. See ssh cp-1 etcdctl get --prefix /registry/configmaps/ -w json',
-          'Multiply the size of each ConfigMap by its version. The lesson has a command for that, which prints the largest one last.',
+          'Multiply the size of each ConfigMap by its version. The command under this task in the lesson does that, and prints the largest one last.',
         ],
         'not-the-culprit': [
           'Many writes of a small object need little space. A few writes of a large object need much more.',

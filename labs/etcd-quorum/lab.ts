@@ -116,7 +116,7 @@ export const lab = defineLab({
     },
     {
       id: 'bring-one-back',
-      title: 'Bring one member back, and see writes resume',
+      title: 'Bring one member back, and watch the writes',
       points: 1,
       kind: 'do',
       hints: {

@@ -12,7 +12,7 @@ export const lab = defineLab({
   tasks: [
     {
       id: 'server-survives',
-      title: 'Power off one etcd node for 15 s, while every API server stays ready',
+      title: 'Power off one etcd node for 15 s, and watch the API servers',
       points: 1,
       kind: 'do',
       hints: {

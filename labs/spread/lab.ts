@@ -104,7 +104,7 @@ export const lab = defineLab({
         'nothing-left': [
           'Fewer than two Pods of shop were outside of the lost zone.',
           'Run lab power-on for both workers, and spread the Pods of shop over the zones first.',
-          'The previous task shows how. Then power off a zone again.',
+          'The hints of the previous task show how. Then power off a zone again.',
         ],
         'not-the-worst': [
           'The zone that you powered off ran fewer Pods of shop than the other zone.',

@@ -6,7 +6,7 @@ const BACK = 'ssh NODE mv /root/etcd.yaml /etc/kubernetes/manifests/'
 
 export const lab = defineLab({
   id: 'stacked-member-loss',
-  title: 'Stacked: one member, one API server',
+  title: 'Stacked etcd',
   module: 'etcd',
   minutes: 15,
   topology: { controlPlanes: 3, workers: 1, etcd: 'stacked', balancers: 1 },
@@ -66,8 +66,7 @@ export const lab = defineLab({
     },
     {
       id: 'lease-moves',
-      title:
-        'See a running controller manager lose its lease, because etcd on its node has stopped',
+      title: 'Leave etcd stopped, and watch the lease of the controller manager',
       points: 1,
       kind: 'do',
       hints: {

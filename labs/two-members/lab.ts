@@ -8,7 +8,7 @@ const PROMOTE =
 
 export const lab = defineLab({
   id: 'two-members',
-  title: 'Two is worse than one',
+  title: 'Two control plane nodes',
   module: 'etcd',
   minutes: 15,
   topology: { controlPlanes: 3, workers: 1, etcd: 'stacked', balancers: 1 },
@@ -17,7 +17,7 @@ export const lab = defineLab({
   tasks: [
     {
       id: 'lose-one',
-      title: 'Power off one of the two members, and see that no write succeeds for 10 s',
+      title: 'Power off one of the two members, and watch the writes for 10 s',
       points: 1,
       kind: 'do',
       hints: {
