@@ -59,6 +59,7 @@ test('a printed lesson has its answers in dark ink, and no lab', async ({ page, 
   await expect(page.getByRole('button', { name: 'Start lab' })).toBeVisible()
   await page.emulateMedia({ media: 'print' })
   await expect(page.getByRole('button', { name: 'Start lab' })).toBeHidden()
+  await expect(page.getByRole('banner')).toBeHidden()
   await expect(page.locator('h1')).toHaveCSS('color', 'rgb(28, 32, 36)')
   const hidden = await page
     .locator('main details > :not(summary)')

@@ -127,7 +127,8 @@ export const ARGUMENTS: Readonly<Record<string, string>> = {
   work: 'a script, a manifest, a recording, or a folder or zip file with one or many submissions',
   'new lab id': 'id of the new lab: lower-case letters, digits and dashes',
   labs: 'ids of labs; by default all',
-  lessons: 'lessons (etcd/quorum), modules (etcd) or labs; by default all',
+  lessons:
+    'lessons (etcd/quorum), modules (etcd) or labs; by default all. A later part runs after its earlier parts',
   names: 'recordings, by the names in content/recordings; by default all',
   stages:
     'prettier, astro, eslint, tsc, imports, knip, unit, integration, browser, lessons, gate; by default all',

@@ -45,7 +45,7 @@ function fillFrontPage(page: Root, outline: Outline): void {
   setText(page, 'title', title)
   setText(page, '.hero h1', title)
   setText(page, '.hero h1 + p', description)
-  remove(page, 'meta[property], meta[name=description], .way-in')
+  remove(page, 'meta[property], meta[name=description], .way-in, .to-routes')
   const [first] = countedIn(lessonsIn(outline))
   if (first) setProperties(page, 'a.begin', { href: first.href })
   else remove(page, 'resume-lesson')

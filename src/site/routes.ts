@@ -12,7 +12,7 @@ export interface RoutePlan {
 export const ROUTES: readonly RoutePlan[] = [
   {
     id: 'one-hour',
-    label: 'I have one hour',
+    label: 'I have about an hour',
     about: 'Three experiments that show the main ideas.',
     lessons: [
       'start/why-high-availability',

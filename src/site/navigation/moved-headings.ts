@@ -1,4 +1,5 @@
 /** Leads an address with a `#heading` to the later part of the lesson that has this heading now. */
+import { onPage } from '../lab-state/page.ts'
 
 function forward() {
   const moved = document.querySelector<HTMLElement>('[data-moved]')?.dataset.moved ?? '{}'
@@ -7,5 +8,4 @@ function forward() {
   if (href) location.replace(`${href}${location.search}${location.hash}`)
 }
 
-// The router sends this event for the first page, too.
-document.addEventListener('astro:page-load', forward)
+onPage(forward, new AbortController().signal)
