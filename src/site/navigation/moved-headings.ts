@@ -1,0 +1,11 @@
+/** Leads an address with a `#heading` to the later part of the lesson that has this heading now. */
+import { onPage } from '../lab-state/page.ts'
+
+function forward() {
+  const moved = document.querySelector<HTMLElement>('[data-moved]')?.dataset.moved ?? '{}'
+  const hrefs = new Map(Object.entries(JSON.parse(moved) as Readonly<Record<string, string>>))
+  const href = hrefs.get(location.hash)
+  if (href) location.replace(`${href}${location.search}${location.hash}`)
+}
+
+onPage(forward, new AbortController().signal)
