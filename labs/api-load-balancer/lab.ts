@@ -61,7 +61,7 @@ export const lab = defineLab({
     },
     {
       id: 'lose-one',
-      title: 'Lose one API server, with writes through the endpoint failing for at most 3 s',
+      title: 'Lose one API server, and measure how long writes through the endpoint fail',
       points: 2,
       kind: 'do',
       hints: {

@@ -74,7 +74,7 @@ export const lab = defineLab({
     },
     {
       id: 'failover',
-      title: 'Lose the balancer that has the address, and get the endpoint back within 10 s',
+      title: 'Lose the balancer that has the address, and let the other one take over',
       points: 2,
       kind: 'do',
       hints: {

@@ -60,7 +60,7 @@ export const lab = defineLab({
         'crash-looping': [
           'One of the candidates keeps exiting. What did it log before it exited?',
           'Run kubectl -n kube-system logs POD --previous, or on the node: less /var/log/pods/*/*/*.log',
-          'Compare its flags with those of the component that works: ssh cp-1 grep leader-elect /etc/kubernetes/manifests/*.yaml',
+          'If its manifest sets timers, remove them on each node: ssh NODE sed -i /leader-elect-/d /etc/kubernetes/manifests/COMPONENT.yaml. If its log says forbidden, give its user a Role that may get, create and update leases in kube-system.',
         ],
         'candidate-missing': [
           'Each of the three control-plane nodes needs a candidate. With fewer, the next failure may find no standby.',
@@ -75,7 +75,7 @@ export const lab = defineLab({
         'nobody-leads': [
           'No candidate renews the lease. Do the candidates try to renew it, and what do they log?',
           'Look for a line that repeats in kubectl -n kube-system logs POD. Then run kubectl auth can-i update leases --as=system:COMPONENT -n kube-system',
-          'Allow the role to update the lease again: see "Repairs" in the lesson.',
+          'Run kubectl -n kube-system create role lead --verb=get,create,update --resource=leases.coordination.k8s.io, then kubectl -n kube-system create rolebinding lead --role=lead --user=system:COMPONENT',
         ],
         'not-stable-yet': [
           'Both elections look healthy, but not for long enough. Wait until nothing has changed for 20 s.',

@@ -24,7 +24,7 @@ export const lab = defineLab({
     },
     {
       id: 'term-scheduler',
-      title: 'End the leading scheduler with SIGTERM, and see it release its lease',
+      title: 'End the leading scheduler with SIGTERM, and wait until another process leads',
       points: 1,
       kind: 'do',
       hints: endHints('kube-scheduler', 'term', {

@@ -71,8 +71,7 @@ export const lab = defineLab({
     },
     {
       id: 'stopped-before',
-      title:
-        'How many seconds after the exit of the old leader did the new leader acquire the lease?',
+      title: 'How many seconds passed between the exit of the old leader and the takeover?',
       points: 1,
       kind: 'question',
       hints: {
@@ -161,7 +160,7 @@ export const lab = defineLab({
     },
     {
       id: 'two-leaders',
-      title: 'For how many seconds did the thawed scheduler continue as if it were the leader?',
+      title: 'How many seconds after the thaw did the old scheduler exit?',
       points: 1,
       kind: 'question',
       hints: {

@@ -15,7 +15,7 @@ export const lab = defineLab({
   tasks: [
     {
       id: 'control-plane-off',
-      title: 'Power off cp-1, and see the application answer for 15 seconds without it',
+      title: 'Power off cp-1, and watch the application for 15 seconds',
       points: 1,
       kind: 'do',
       hints: {
@@ -59,7 +59,7 @@ export const lab = defineLab({
     },
     {
       id: 'crash-restarted',
-      title: 'Crash a web server while cp-1 is off, and see it come back',
+      title: 'Crash a web server while cp-1 is off, and watch what happens',
       points: 1,
       kind: 'do',
       hints: {
@@ -93,8 +93,7 @@ export const lab = defineLab({
     },
     {
       id: 'lost-pod-missing',
-      title:
-        'Lose a worker while cp-1 is off, and see for 20 seconds that nothing replaces its Pod',
+      title: 'Lose a worker while cp-1 is off, and watch the application for 20 seconds',
       points: 1,
       kind: 'do',
       hints: {
@@ -128,7 +127,7 @@ export const lab = defineLab({
     },
     {
       id: 'healed',
-      title: 'Bring back cp-1 alone, and see the lost Pod replaced',
+      title: 'Bring back cp-1 alone, and watch the nodes and the Pods',
       points: 1,
       kind: 'do',
       hints: {

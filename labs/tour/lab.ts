@@ -61,7 +61,7 @@ export const lab = defineLab({
     },
     {
       id: 'kill-and-return',
-      title: 'Kill one process of the control plane, and see it come back',
+      title: 'Kill one process of the control plane, and watch what happens',
       points: 1,
       kind: 'do',
       hints: {
