@@ -7,6 +7,7 @@ import { join } from 'node:path'
 import type { Page } from '@playwright/test'
 import { readCourse } from '../src/lessons/course.ts'
 import { checkoutDir } from '../src/paths.ts'
+import { formerText } from '../src/site/questions/former-options.ts'
 import { partsOf } from '../src/wire/lesson-parts.ts'
 import type { ProgressFile } from '../src/wire/server-api.ts'
 import { type Halab, startHalab } from './support/halab.ts'
@@ -71,7 +72,9 @@ test('every prediction is still in a part of its lesson, with the same right ans
   const lost = predictions.filter(({ lesson, id, choice }) =>
     pagesOf(lesson)
       .flatMap(({ elements }) => elements)
-      .every(({ attributes }) => attributes['id'] !== id || attributes['answer'] !== choice),
+      .filter(({ attributes }) => attributes['id'] === id)
+      .map(({ attributes }) => String(attributes['answer']))
+      .every((answer) => (formerText(answer) ?? answer) !== choice),
   )
   expect(lost).toEqual([])
 })

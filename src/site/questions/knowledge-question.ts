@@ -5,6 +5,7 @@ import { coded, el, setAttributes, setText } from '../elements/dom.ts'
 import { keptAnswer, keepAnswer } from './kept-answers.ts'
 import { type Judgement, type Question, judge } from './question.ts'
 import { moveItem, orderKeys } from './ordering.ts'
+import { presentText } from './stored-option.ts'
 
 class KnowledgeQuestion extends HTMLElement {
   #abort: AbortController | undefined
@@ -79,7 +80,8 @@ class KnowledgeQuestion extends HTMLElement {
       input.removeAttribute('aria-invalid')
   }
 
-  #restore(given: readonly string[]) {
+  #restore(stored: readonly string[]) {
+    const given = stored.map((option) => presentText(this, option))
     const { kind } = this.#asked
     // The verdict on this answer is shown already. If it were written again, screen readers would read it again.
     if (this.dataset.state !== undefined && this.#given.join('\0') === given.join('\0')) return

@@ -5,6 +5,7 @@ import { setText } from '../elements/dom.ts'
 import { pageFacts, wholeLesson } from '../lab-state/page.ts'
 import { readSetting, writeSetting } from '../lab-state/settings.ts'
 import { labState, subscribe } from '../lab-state/store.ts'
+import { presentText } from '../questions/stored-option.ts'
 
 class PredictFirst extends HTMLElement {
   #abort: AbortController | undefined
@@ -14,7 +15,7 @@ class PredictFirst extends HTMLElement {
   connectedCallback() {
     this.#abort = new AbortController()
     const { signal } = this.#abort
-    const before = readSetting(this.#key)
+    const before = presentText(this, readSetting(this.#key) ?? '')
     for (const radio of this.querySelectorAll('input')) radio.checked = radio.value === before
     this.addEventListener(
       'change',

@@ -1,0 +1,37 @@
+/** Checks that the links between lessons lead to a page, and to a heading on it. */
+import { readFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { checkoutDir } from '../paths.ts'
+import { readCourse } from './course.ts'
+
+const pages = await Promise.all(
+  (await readCourse(checkoutDir)).map(async ({ id, file }) => ({
+    path: `/${id}/`,
+    text: await readFile(join(checkoutDir, file), 'utf8'),
+  })),
+)
+
+const anchorOf = (heading: string): string =>
+  heading
+    .toLowerCase()
+    .replaceAll(/[^\w -]/g, '')
+    .replaceAll(' ', '-')
+
+const targets = new Set(
+  pages.flatMap(({ path, text }) => [
+    path,
+    ...[...text.matchAll(/^#{2,} (.+)$/gm)].map(([, words = '']) => `${path}#${anchorOf(words)}`),
+  ]),
+)
+
+test('every link between lessons has a target', () => {
+  const links = pages.flatMap(({ path, text }) =>
+    [...text.matchAll(/\]\(([./#][^)\s]*)\)/g)].map(([, link = '']) => {
+      const { pathname, hash } = new URL(link, `http://localhost${path}`)
+      return { from: path, to: pathname + hash }
+    }),
+  )
+  expect(links.length).toBeGreaterThan(0)
+  expect(links.filter(({ to }) => !targets.has(to))).toEqual([])
+})
