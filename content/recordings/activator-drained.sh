@@ -1,5 +1,5 @@
 # lab: knative-data-path
-# title: 80 % of three block a drain; one at a time does not
+# title: A budget blocks the drain of an activator until it is changed
 K="kubectl -n knative-serving"
 $K patch hpa activator -p '{"spec":{"minReplicas":3}}'
 $K patch hpa webhook -p '{"spec":{"minReplicas":2}}'

@@ -1,5 +1,5 @@
 # lab: drain-blocked
-# title: A budget blocks a drain, and lets it go on
+# title: A budget blocks a drain, and then allows it
 kubectl rollout status deployment/web --timeout=60s
 
 # begin

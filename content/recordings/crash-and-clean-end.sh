@@ -1,5 +1,5 @@
 # lab: failover-timing
-# title: The acting scheduler ends, first by a crash, then cleanly
+# title: The leading scheduler crashes, and the next one stops cleanly
 holder() { kubectl -n kube-system get lease kube-scheduler -o jsonpath='{.spec.holderIdentity}'; }
 until_another_holds() { # HOLDER-BEFORE
   local now

@@ -1,5 +1,5 @@
 # lab: injector-down
-# title: The injector comes back, and with it the Pods that were refused
+# title: The injector is repaired, and Pods can start again
 sleep 3
 kubectl -n kube-system run still-works --image=halab.dev/web:1
 until lab check system-goes-on >/dev/null; do sleep 1; done

@@ -1,5 +1,5 @@
 # lab: knative-failover
-# title: Knative's leading controller crashes, with leases for 15 s
+# title: Knative's leading controller crashes, with leases of 15 s
 K="kubectl -n knative-serving"
 $K scale deployment controller --replicas=2
 $K patch configmap config-leader-election --type merge \

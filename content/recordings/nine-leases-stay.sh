@@ -1,5 +1,5 @@
 # lab: knative-leases
-# title: A second controller waits, and is there when the first one goes
+# title: A second controller waits, and takes over when the first one stops
 # begin
 K="kubectl -n knative-serving"
 holders() { $K get leases -o jsonpath='{range .items[*]}{.metadata.name} {.spec.holderIdentity}{"\n"}{end}' | grep '^controller\.'; }

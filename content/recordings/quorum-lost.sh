@@ -1,5 +1,5 @@
 # lab: etcd-quorum
-# title: Three members of etcd lose one, then another, and get one back
+# title: etcd loses two of its three members, and gets one back
 leads() { ssh "$1" etcdctl endpoint status -w json | jq -e '.[0].Status | .leader == .header.member_id' >/dev/null; }
 followers=
 for node in cp-1 cp-2 cp-3; do

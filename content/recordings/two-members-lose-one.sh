@@ -1,5 +1,5 @@
 # lab: two-members
-# title: Two members of etcd lose one
+# title: etcd loses one of its two members
 lab power-off cp-2
 sleep 12
 lab power-on cp-2

@@ -1,5 +1,5 @@
 # lab: node-loss
-# title: A worker dies, and the application behind the balancer goes on
+# title: A worker dies, and the application keeps answering
 kubectl patch deployment web --patch-file /dev/stdin <<'PATCH'
 spec:
   replicas: 3

@@ -1,5 +1,5 @@
 # lab: spread
-# title: A zone is lost, and half of the shop stays
+# title: A zone is lost, and half of the shop's Pods keep running
 kubectl patch deployment shop --patch-file /dev/stdin <<'PATCH'
 spec:
   template:

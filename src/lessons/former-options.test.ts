@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { readCourse } from '../../lessons/course.ts'
-import { checkoutDir } from '../../paths.ts'
-import former from './former-options.json' with { type: 'json' }
+import { readCourse } from './course.ts'
+import { checkoutDir } from '../paths.ts'
+import former from '../site/questions/former-options.json' with { type: 'json' }
 
 test('every reworded option is still in a lesson', async () => {
   const options = (await readCourse(checkoutDir))
