@@ -89,7 +89,7 @@ export const lab = defineLab({
     },
     {
       id: 'restore',
-      title: 'Restore all three members while no API server runs',
+      title: 'Restore the cluster from the snapshot while no API server runs',
       points: 3,
       kind: 'do',
       hints: {

@@ -75,7 +75,7 @@ export const lab = defineLab({
     },
     {
       id: 'leader-last',
-      title: 'Defragment the leader last',
+      title: 'Defragment the members in a safe order',
       points: 1,
       kind: 'do',
       hints: {

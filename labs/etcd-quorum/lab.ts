@@ -51,7 +51,7 @@ export const lab = defineLab({
     },
     {
       id: 'lose-one',
-      title: 'Lose one member, and create a ConfigMap named one-lost while that member is lost',
+      title: 'Lose one member, and try to create a ConfigMap named one-lost',
       points: 1,
       kind: 'do',
       hints: {
@@ -97,7 +97,8 @@ export const lab = defineLab({
     },
     {
       id: 'what-answered',
-      title: 'Read the note under /course/quorum while two members are lost. What does it say?',
+      title:
+        'Try to read the note under /course/quorum while two members are lost. What does it say?',
       points: 2,
       kind: 'question',
       hints: {

@@ -4,7 +4,7 @@ const CONFIG = '/etc/haproxy/haproxy.cfg'
 
 export const lab = defineLab({
   id: 'frozen-server',
-  title: 'Frozen is worse than dead',
+  title: 'A frozen API server',
   module: 'api-server',
   minutes: 20,
   topology: { controlPlanes: 3, workers: 2, etcd: 'stacked', balancers: 1 },

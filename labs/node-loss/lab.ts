@@ -25,7 +25,7 @@ const ONCE_MORE =
 
 export const lab = defineLab({
   id: 'node-loss',
-  title: 'A worker is lost, and nobody notices',
+  title: 'Losing a worker',
   module: 'nodes',
   minutes: 30,
   topology: { controlPlanes: 1, workers: 3, etcd: 'stacked', balancers: 1 },

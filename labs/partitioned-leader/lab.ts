@@ -71,7 +71,7 @@ export const lab = defineLab({
     },
     {
       id: 'stopped-before',
-      title: 'How many seconds passed between the exit of the old leader and the takeover?',
+      title: 'How many seconds apart were the takeover and the end of the old leader?',
       points: 1,
       kind: 'question',
       hints: {

@@ -48,7 +48,7 @@ export const lab = defineLab({
     },
     {
       id: 'what-fails',
-      title: 'Which check of /readyz fails on the API server whose etcd member has stopped?',
+      title: 'Ask the API server beside the stopped member for /readyz. Which check fails, if any?',
       points: 1,
       kind: 'question',
       sameInEveryRun: true,
@@ -94,7 +94,7 @@ export const lab = defineLab({
     },
     {
       id: 'until-moved',
-      title: 'How many seconds after the member had stopped did the lease get a new holder?',
+      title: 'How many seconds passed from the member’s exit until the lease changed?',
       points: 1,
       kind: 'question',
       hints: {
@@ -113,7 +113,7 @@ export const lab = defineLab({
     },
     {
       id: 'bring-back',
-      title: 'Start the member again, and get its API server back into rotation',
+      title: 'Start the member again, and check that all three API servers are in rotation',
       points: 1,
       kind: 'do',
       hints: {
