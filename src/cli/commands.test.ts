@@ -1,4 +1,7 @@
+import { mkdtempDisposable, writeFile } from 'node:fs/promises'
 import type { ServerResponse } from 'node:http'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import type { Results, TaskResult } from '../wire/results.ts'
 import { halab, labCommand, RUN, scriptedAgent } from './testing/scripted-agent.ts'
@@ -221,6 +224,31 @@ test('a wrong answer to a passed question is marked as wrong, and answers need n
   const { status, stdout } = await halab(['answer', 'bar', 'q', '13', 's'])
   expect({ status, stdout }).toEqual({ status: 1, stdout: '✗ not-the-time: q says ok.\n' })
   expect(agent.asked.at(-1)?.body).toEqual({ value: '13 s' })
+})
+
+test('an answer can come from a file, also one that was saved on Windows', async () => {
+  await using agent = await scriptedAgent({
+    'POST /v1/tasks/q/answer': { body: task('q', 'pass', 'ok') },
+  })
+  await using folder = await mkdtempDisposable(join(tmpdir(), 'halab-answer-'))
+  const file = join(folder.path, 'answer.yaml')
+  await writeFile(file, '\ufeffa: 1\r\nb: 2\r\n', 'utf16le')
+  expect((await halab(['answer', 'bar', 'q', '--file', file])).status).toBe(0)
+  expect((await labCommand(agent, 'answer', 'q', '--file', file)).status).toBe(0)
+  const sent = agent.asked.map(({ body }) => body).filter(Boolean)
+  expect(sent).toEqual([{ value: 'a: 1\nb: 2\n' }, { value: 'a: 1\nb: 2\n' }])
+})
+
+test.each([
+  [[], 'either after the task, or with `--file FILE`'],
+  [['3', '--file', '/dev/null'], 'either after the task, or with `--file FILE`'],
+  [['--file', '/no/such/file'], '/no/such/file cannot be read'],
+  [['--file', '/dev/zero'], '/dev/zero is too long'],
+])('answer with %j is refused', async (words, message) => {
+  await using _agent = await scriptedAgent({})
+  const { status, stderr } = await halab(['answer', 'bar', 'q', ...words])
+  expect(stderr).toContain(message)
+  expect(status).toBe(2)
 })
 
 test('evidence is printed line by line, as JSON or as readable text', async () => {

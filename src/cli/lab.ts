@@ -20,6 +20,7 @@ const HELP = `What you can do to your lab from here:
   lab hint TASK                   the next hint
   lab answer TASK VALUE           answer a question task with a name or a number, in any
                                   form that a tool prints: cp-1, node/cp-1, 14.2 s, 1m5s
+  lab answer TASK --file FILE     answer with the text of a file
   lab nodes                       nodes and their addresses
   lab evidence [--follow] [--kind KIND]
                                   what was recorded in this lab: leases, probes, processes, faults.
@@ -85,6 +86,7 @@ interface Words {
   readonly watch: boolean
   readonly follow: boolean
   readonly kind: string | undefined
+  readonly file: string | undefined
   readonly from: string | undefined
   readonly oneWay: boolean
   readonly rate: string | undefined
@@ -102,6 +104,7 @@ function read(argv: readonly string[]): Words {
         watch: { type: 'boolean', default: false },
         follow: { type: 'boolean', default: false },
         kind: { type: 'string' },
+        file: { type: 'string' },
         from: { type: 'string' },
         'one-way': { type: 'boolean', default: false },
         rate: { type: 'string' },
@@ -112,6 +115,7 @@ function read(argv: readonly string[]): Words {
     const { 'one-way': oneWay, ...others } = values
     return {
       kind: undefined,
+      file: undefined,
       from: undefined,
       rate: undefined,
       for: undefined,
@@ -145,10 +149,11 @@ async function runVerb(verb: string, words: Words, agent: AgentClient, io: Io): 
     }
     case 'answer': {
       const [task, ...value] = rest
-      if (task === undefined || value.length === 0)
+      if (task === undefined || (value.length === 0 && words.file === undefined))
         throw usage('the correct form is `lab answer TASK VALUE`')
       const { answer } = await import('./commands/task.ts')
-      return answer(agent, task, value, io)
+      const { givenAnswer } = await import('./answer-file.ts')
+      return answer(agent, task, await givenAnswer(value, words.file), io)
     }
     case 'nodes': {
       exactly(0, rest, 'lab nodes')

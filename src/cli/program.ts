@@ -396,9 +396,12 @@ function addTaskCommands(command: AddCommand, io: Io, withRun: WithRun): void {
     },
   )
   command('answer <name> <task>', 'answer a question task')
-    .addArgument(new Argument('<value...>', ANSWER_FORMS))
-    .action(async (name: string, task: string, value: string[]) => {
+    .addArgument(new Argument('[value...]', ANSWER_FORMS))
+    .option('--file <file>', 'answer with the text of this file')
+    .action(async (name: string, task: string, words: string[], { file }: { file?: string }) => {
       const { answer } = await import('./commands/task.ts')
+      const { givenAnswer } = await import('./answer-file.ts')
+      const value = await givenAnswer(words, file)
       await withRun(name, (agent) => answer(agent, task, value, io))
     })
 }

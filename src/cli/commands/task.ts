@@ -11,18 +11,15 @@ export async function hint(agent: AgentClient, task: string, io: Io): Promise<nu
   return EXIT.done
 }
 
-/**
- * Answers a question task. `words` is the answer, which needs no quotes: `13 s`. Returns 1 if the answer is wrong, and
- * 3 if it could not be graded.
- */
+/** Answers a question task. Returns 1 if the answer is wrong, and 3 if it could not be graded. */
 export async function answer(
   agent: AgentClient,
   task: string,
-  words: readonly string[],
+  value: string,
   io: Io,
 ): Promise<number> {
   const path = `/v1/tasks/${encodeURIComponent(task)}/answer`
-  const result = await agent.post<TaskResult>(path, { value: words.join(' ') })
+  const result = await agent.post<TaskResult>(path, { value })
   const { later = result } = result
   if (io.json) printJson(io, result)
   else print(io, `${mark(later, io)} ${result.message}`)
