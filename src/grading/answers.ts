@@ -23,16 +23,37 @@ export interface Said<T> {
   /** Time of the answer, on the recorder's clock. */
   readonly ms: number
 }
+type Judge<T> = (answer: Said<T>) => Verdict | Promise<Verdict>
 
 /**
  * Judges a question task by its last answer. The text and the evidence of the answer are added to the verdict of
  * `judge`. An answer that `read` does not understand is not judged, and does not count as an attempt.
  */
-export async function judgeAnswer<T>(
+export function judgeAnswer<T>(
   context: GraderContext,
   task: string,
   read: Reader<T>,
-  judge: (answer: Said<T>) => Verdict | Promise<Verdict>,
+  judge: Judge<T>,
+): Promise<Verdict> {
+  return judgeLast(context, task, read, judge, (value) => `You said ${shown(value)}. `)
+}
+
+/** Like `judgeAnswer`, but the verdict does not repeat the answer. It is for answers that have many parts. */
+export function judgeLongAnswer<T>(
+  context: GraderContext,
+  task: string,
+  read: Reader<T>,
+  judge: Judge<T>,
+): Promise<Verdict> {
+  return judgeLast(context, task, read, judge, () => '')
+}
+
+async function judgeLast<T>(
+  context: GraderContext,
+  task: string,
+  read: Reader<T>,
+  judge: Judge<T>,
+  opening: (value: string) => string,
 ): Promise<Verdict> {
   const answer = givenTo(context, task)
   if ('status' in answer) return answer
@@ -43,7 +64,7 @@ export async function judgeAnswer<T>(
   if (verdict.status === 'error') return verdict
   return {
     ...verdict,
-    message: `You said ${shown(value)}. ${verdict.message}`,
+    message: opening(value) + verdict.message,
     evidence: [...verdict.evidence, ...evidence],
   }
 }

@@ -34,6 +34,8 @@ export interface TaskSummary {
   readonly kind: 'do' | 'question'
   /** The possible answers to a question. Without them, the answer is a word or a number from the lab. */
   readonly choices?: readonly string[]
+  /** A sentence below the field of a question whose answer is neither a name nor a number. It says what to type. */
+  readonly answerHelp?: string
   /** Set if the right answer to a question is the same in every run, so that a submitted file can give it. */
   readonly sameInEveryRun?: boolean
 }

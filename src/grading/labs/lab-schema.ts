@@ -30,6 +30,7 @@ const taskShape = object({
   points: whole(0, 100),
   kind: z.enum(['do', 'question']),
   choices: z.array(sentence).min(2, 'must have at least two').optional(),
+  answerHelp: sentence.optional(),
   sameInEveryRun: z.boolean().optional(),
   hints: z.record(
     z.string().regex(/^(\*|[a-z0-9-]+)$/, 'must be a reason code, or *'),

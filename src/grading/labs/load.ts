@@ -74,14 +74,17 @@ export function requireEngine({ id, engines, notOn }: LabSpec, engine: EngineNam
 /** Returns the summary of a lab, which is a row of `halab labs`. */
 export function labSummary(spec: LabSpec): LabSummary {
   const { id, title, module, minutes, engines, notOn } = spec
-  const tasks = spec.tasks.map(({ id, title, points, kind, choices, sameInEveryRun }) => ({
-    id,
-    title,
-    points,
-    kind,
-    ...(choices && { choices }),
-    ...(sameInEveryRun && { sameInEveryRun }),
-  }))
+  const tasks = spec.tasks.map(
+    ({ id, title, points, kind, choices, answerHelp, sameInEveryRun }) => ({
+      id,
+      title,
+      points,
+      kind,
+      ...(choices && { choices }),
+      ...(answerHelp && { answerHelp }),
+      ...(sameInEveryRun && { sameInEveryRun }),
+    }),
+  )
   return { id, title, module, minutes, engines, ...(notOn && { notOn }), tasks }
 }
 

@@ -1,5 +1,6 @@
 /** The form for answering a question task: a text field or the lab's choices. Errors are shown below it. */
 import { ANSWER_CHARS, ANSWER_FORMS } from '../../wire/answers.ts'
+import type { TaskSummary } from '../../wire/lab.ts'
 import { el, setAttributes, setText } from '../elements/dom.ts'
 
 export interface AnswerForm {
@@ -13,8 +14,7 @@ let count = 0
  * null.
  */
 export function answerForm(
-  title: string,
-  choices: readonly string[],
+  { title, choices = [], answerHelp = ANSWER_FORMS }: TaskSummary,
   answer: (value: string) => Promise<string | null>,
 ): AnswerForm {
   const id = `answer-${(count += 1)}`
@@ -22,7 +22,7 @@ export function answerForm(
   const field = isChoice ? choiceField(title, choices, id) : textField(title)
   const submit = el('button', { type: 'submit', class: 'btn' }, 'Answer')
   const problem = el('p', { class: 'task-problem', id: `${id}-problem`, role: 'alert' })
-  const forms = el('p', { class: 'task-forms', id: `${id}-forms` }, ANSWER_FORMS)
+  const forms = el('p', { class: 'task-forms', id: `${id}-forms` }, answerHelp)
   const parts = [field.element, submit, problem, ...(isChoice ? [] : [forms])]
   const element = el('form', { class: 'task-answer' }, ...parts)
   const say = (words: string) => {

@@ -108,8 +108,8 @@ export class TaskCard {
     if (focused?.checkVisibility() === false) this.element.focus()
   }
 
-  #makeAnswer({ title, choices = [] }: TaskSummary): HTMLElement {
-    const { element } = answerForm(title, choices, async (value) => {
+  #makeAnswer(task: TaskSummary): HTMLElement {
+    const { element } = answerForm(task, async (value) => {
       const error = await this.#tell(answerTask(this.#id, value), 'verdict')
       return error && problemWords(error)
     })
