@@ -22,6 +22,8 @@ export const MAY_IMPORT = {
     'src/evidence/lab-map.ts',
     'src/grading/answers/numbers.ts',
     'src/recording/index.ts',
+    // The form of the design review judges a design without a lab, by the rules of that lab.
+    'labs/design-review/rules/index.ts',
   ],
   // Lessons of such a course are read like halab's own, and their mistakes are reported like those of labs.
   'src/course': [

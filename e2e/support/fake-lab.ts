@@ -20,6 +20,8 @@ import type { Halab } from './halab.ts'
 const NAME = 'tour-demo'
 
 export interface FakeLab {
+  /** ID of the lab, which must be that of the page. Default: `tour`. */
+  readonly id?: string
   readonly topology: Topology
   /** Observations that the lab reports after a normal start. */
   readonly then?: readonly Observation[]
@@ -44,7 +46,7 @@ export async function openFakeLab(page: Page, link: string, lab: FakeLab): Promi
   const nodes = nodesOf(lab.topology)
   const run: RunSummary = {
     name: NAME,
-    lab: 'tour',
+    lab: lab.id ?? 'tour',
     engine: 'namespaces',
     seed: 1,
     state: 'ready',
@@ -64,7 +66,7 @@ export async function openFakeLab(page: Page, link: string, lab: FakeLab): Promi
   })
   agent.terminals.push(...(lab.terminals ?? []))
   await agent.attach(page.context())
-  if (lab.tasks) await replaceTasks(page, lab.tasks)
+  if (lab.tasks) await replaceTasks(page, run.lab, lab.tasks)
   await page.goto(link)
   return agent
 }
@@ -91,22 +93,22 @@ export async function watchFakeLab(page: Page, halab: Halab, lab: FakeLab): Prom
   return openFakeLab(page, link.href, lab)
 }
 
-async function replaceTasks(page: Page, tasks: readonly TaskSummary[]) {
+async function replaceTasks(page: Page, id: string, tasks: readonly TaskSummary[]) {
   await page.route('**/api/labs', async (route) => {
     const answer = route.fetch().then((response) => response.json() as Promise<{ id: string }[]>)
     const labs = await answer.catch(() => null)
     // The labs are null if the page was closed with its test while the request was pending.
     if (!labs) return
     await route.fulfill({
-      json: labs.map((lab) => (lab.id === 'tour' ? { ...lab, tasks } : lab)),
+      json: labs.map((lab) => (lab.id === id ? { ...lab, tasks } : lab)),
     })
   })
 }
 
-function resultsOf({ tasks = [], rests = [] }: FakeLab): Results {
+function resultsOf({ id = 'tour', tasks = [], rests = [] }: FakeLab): Results {
   return {
     version: 1,
-    lab: 'tour',
+    lab: id,
     name: NAME,
     engine: 'namespaces',
     seed: 1,

@@ -19,10 +19,12 @@ const SOURCES = [
   'src/errors.ts',
   'src/evidence',
   'src/grading/answers',
+  'src/nearest.ts',
   'src/recording',
   'src/site',
   'src/terminal',
   'src/wire',
+  'src/words.ts',
 ]
 const ERROR_CHARS = 3000
 

@@ -15,6 +15,7 @@ type Setting =
   | 'beside'
   | 'beside-front'
   | 'beside-share'
+  | `design:${string}`
   | `hints:${string}`
   | `predict:${string}`
   | `question:${string}`
@@ -35,7 +36,7 @@ export function readSetting(name: Setting): string | null {
 
 /** Deletes the answers that are stored in this browser. They belong to the learner's progress and are not settings. */
 export function forgetAnswers() {
-  const isAnswer = (name: string) => /^(question|predict|place|hints):/.test(name)
+  const isAnswer = (name: string) => /^(question|predict|place|hints|design):/.test(name)
   for (const name of unkept.keys()) if (isAnswer(name)) unkept.delete(name)
   try {
     for (const key of Object.keys(localStorage))

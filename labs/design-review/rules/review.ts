@@ -1,0 +1,42 @@
+/** Reviews a design for a company. */
+import { counted } from '../../../src/words.ts'
+import type { Design } from './choices.ts'
+import { COMMON_NEEDS } from './common-needs.ts'
+import type { Company } from './companies.ts'
+import { CONFLICTS } from './conflicts.ts'
+import type { Finding, Remark, Requirement, Rule } from './finding.ts'
+import { risksOf } from './risks.ts'
+
+export interface Review {
+  /** Why the design does not pass: conflicts, then what is beyond the means, then unmet needs. Empty if it passes. */
+  readonly findings: readonly Finding[]
+  /** Empty unless the design passes. */
+  readonly risks: readonly Remark[]
+}
+
+export const KIND_NAMES: Readonly<Record<Finding['kind'], string>> = {
+  conflict: 'Conflict',
+  means: 'Beyond the means',
+  need: 'Unmet need',
+}
+
+export function review(design: Design, company: Company): Review {
+  const found = (kind: Finding['kind'], rules: readonly Rule[]): Finding[] =>
+    rules.flatMap((rule) => rule(design) ?? []).map((problem) => ({ ...problem, kind }))
+  const findings = [
+    ...found('conflict', CONFLICTS),
+    ...found('means', rulesOf(company.means)),
+    ...found('need', rulesOf([...company.needs, ...COMMON_NEEDS])),
+  ]
+  return { findings, risks: findings.length === 0 ? risksOf(design) : [] }
+}
+
+const rulesOf = (requirements: readonly Requirement[]): readonly Rule[] =>
+  requirements.map(({ check }) => check)
+
+/** The result in one sentence. */
+export function summaryOf({ findings }: Review, { name }: Company): string {
+  return findings.length === 0
+    ? `The design suits ${name}: it has no conflict, meets every need, and stays within the means.`
+    : `The design does not suit ${name} yet: the review found ${counted(findings.length, 'problem')}.`
+}
