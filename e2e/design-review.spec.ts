@@ -105,6 +105,6 @@ test('by keyboard, a provider takes over seven choices, and the design goes to t
 
 test('other lessons do not load the form', async ({ page, halab }) => {
   await page.goto(await halab.link('/leader-election/one-acts/'), { waitUntil: 'networkidle' })
-  const defined = (name: string) => page.evaluate((tag) => !!customElements.get(tag), name)
-  expect([await defined('lab-task'), await defined('design-review')]).toEqual([true, false])
+  await expect(page.getByRole('button', { name: 'Start lab' })).toBeVisible()
+  expect(await page.evaluate(() => !!customElements.get('design-review'))).toBe(false)
 })

@@ -16,7 +16,7 @@ export const noOperators: Requirement = {
 /** `workers` of the `total` machines must be able to run applications. Balancers need no machines of their own. */
 export function machines(total: number, workers: number): Requirement {
   return {
-    words: `At most ${total} machines. The applications need ${workers} of them to run on.`,
+    words: `At most ${total} machines. The applications must be able to run on ${workers} of them.`,
     check: ifSelfManaged((design) => {
       const { controlPlaneNodes, etcdMachines } = layoutOf(design)
       const shared = design.workloads === 'none' ? 0 : controlPlaneNodes
@@ -79,7 +79,7 @@ export const plainNetwork = networkWithout(
 export const routedNetwork = networkWithout(
   'pair',
   'Each site has its own subnet. The network team offers a balancer service that spans all three.',
-  'VRRP moves a virtual IP only within one subnet. Both balancers would have to be at one site, and would fail with it.',
+  'VRRP moves a virtual IP only within one subnet. Both balancers would have to be at the same site, and would fail with it.',
 )
 
 /** The certificates of kubeadm are valid for this long. */

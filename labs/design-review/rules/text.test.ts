@@ -20,7 +20,8 @@ test.each([
   JSON.stringify({ ...EXAMPLES.shop, zones: 3 }),
   JSON.stringify(EXAMPLES.shop, null, 2),
   '\ufeff---\r\n# Ours\r\nControl_Plane: “Provider”\r\nzones:\t3# all\r\nmembers:\r\n- backup: daily\r\nmonitoring = both; setup=code, zones=3',
-  `members= ${SHOP}`,
+  `members= ${SHOP}.`,
+  ['```yaml', SHOP, '...', '```'].join('\n'),
 ])('%j is the design for the shop', (text) => {
   expect(readDesign(text)).toEqual({ said: EXAMPLES.shop })
 })

@@ -53,6 +53,9 @@ export function readDraft(text: string): DraftReading {
   return { draft: Object.fromEntries(chosen), mistakes: [...mistakes] }
 }
 
+/** What begins a line without being part of a design: a YAML document, an item of a list, a Markdown fence. */
+const LINE_MARK = /^\s*(---|-|```\w*)(?=\s|$)/
+
 /** The lines without comments, and without what editors, YAML and JSON add to names and values. */
 function linesOf(text: string): readonly string[] {
   return text
@@ -61,8 +64,8 @@ function linesOf(text: string): readonly string[] {
     .replaceAll(/\p{Cf}/gu, '')
     .replaceAll(/[_\p{Pd}]/gu, '-')
     .split(/[\r\n]+/)
-    .map((line) => line.replace(/#.*/s, '').replace(/^\s*(-{3}|\.{3}|-)(?=\s|$)/, ''))
-    .map((line) => line.replaceAll(/[{},;`\p{Quotation_Mark}\p{Cc}]/gu, ' '))
+    .map((line) => line.replace(/#.*/s, '').replace(LINE_MARK, ''))
+    .map((line) => line.replaceAll(/[{},;`\p{Quotation_Mark}\p{Cc}]|\.+(?![\w.])/gu, ' '))
 }
 
 interface Pair {
@@ -110,5 +113,10 @@ export function designLine(draft: Draft): string {
 export function template({ name }: Company): string {
   const width = Math.max(...CHOICE_IDS.map((id) => id.length)) + ': '.length
   const lines = CHOICE_IDS.map((id) => `${`${id}:`.padEnd(width)} # ${valuesOf(id).join(' | ')}`)
-  return [`# A design for ${name}. Write one value after each colon.`, ...lines, ''].join('\n')
+  const own = missingIn({ 'control-plane': 'provider' }).join(', ')
+  const head = [
+    `# A design for ${name}. Write one value after each colon.`,
+    `# With a provider, the only other choices are ${own}.`,
+  ]
+  return [...head, ...lines, ''].join('\n')
 }
