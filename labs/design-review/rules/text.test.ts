@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { EXAMPLES } from '../examples.ts'
-import { CHOICES, CHOICE_IDS, type Draft } from './choices.ts'
+import { CHOICES, CHOICE_IDS } from './choices.ts'
 import { COMPANIES } from './companies.ts'
 import { designLine, readDesign, readDraft, template } from './text.ts'
 
@@ -54,7 +54,7 @@ test('a draft is read back from its line, and from the template in which it was 
       /^([\w-]+):/gm,
       (all, id: string) => `${all} ${draft[id] ?? ''}`,
     )
-    for (const text of [designLine(draft as Draft), file])
+    for (const text of [designLine(draft), file])
       expect(readDraft(text)).toEqual({ draft, mistakes: [] })
   })
   fc.assert(property, SEEDED)
