@@ -16,6 +16,7 @@ const NOTABLE = new Set<Evidence['kind']>([
   'lab',
   'node',
   'gap',
+  'note',
 ])
 
 export interface LabEvents {

@@ -7,7 +7,13 @@ import { paths } from '../engines/namespaces/paths.ts'
 import type { Node } from '../engines/types.ts'
 import { isApart } from '../wire/map-cuts.ts'
 import { createGradingSession, loadLab, createHistory } from '../grading/index.ts'
-import type { GradingSession, History, LabSpec, RecorderWrites } from '../grading/index.ts'
+import type {
+  GradingSession,
+  History,
+  LabSpec,
+  LiveQuery,
+  RecorderWrites,
+} from '../grading/index.ts'
 import { DEFAULT_TIMERS } from '../cluster/facts.ts'
 import { layout } from '../cluster/layout.ts'
 import type { AgentEvent, FaultReceipt, FaultRequest } from '../wire/agent-api.ts'
@@ -25,6 +31,8 @@ import { beginFiles, type FilesMaker } from './boot/cluster-files.ts'
 import { untilReady, untilUsable } from './boot/ready.ts'
 import { until } from './boot/conditions.ts'
 import { labClock, type LabClock } from './clock.ts'
+import { type Direction, nothingToStart, startDirector } from './director.ts'
+import { endpointWriter } from './endpoint-writer.ts'
 import { engineIo } from './engine-io.ts'
 import { openEvidenceLog, type EvidenceLog } from './evidence-log.ts'
 import { injectFault, refusePlugInVain } from './faults.ts'
@@ -58,6 +66,11 @@ export interface Lab {
   summary(): RunSummary
   map(): MapState
   fault(request: FaultRequest): Promise<FaultReceipt>
+  /**
+   * Starts what the lab's director waits for, and returns the director's answer. Throws `lab-paused`,
+   * `nothing-to-start`, `start-refused`.
+   */
+  start(words: readonly string[]): Promise<string>
   pause(by?: PauseReason): Promise<void>
   resume(): Promise<void>
   /**
@@ -104,7 +117,7 @@ export async function openLab(run: RunFile & { lab: string }, files: FilesMaker)
       topology: spec.topology,
       seed: run.seed,
       startedAt: run.startedAt,
-      query: liveQuery({ booted: () => lab.booted, log, isCut: () => lab.isCut }),
+      query: lab.query,
       now: () => Math.round(clock.now()),
     },
     run: { name: run.name, engine: run.engine },
@@ -132,6 +145,7 @@ class RunningLab implements Lab {
   readonly spec: LabSpec
   readonly log: EvidenceLog
   readonly history: History
+  readonly query: LiveQuery
   readonly terminals: Terminals
   readonly presence = createPresence()
   readonly pool: PrewarmedState | undefined
@@ -148,6 +162,7 @@ class RunningLab implements Lab {
   readonly #status: Status
   readonly #pauser: LabPauser
   #recorder: Recorder | undefined
+  #direction: Direction | undefined
   /** Creates the files for the next boot. */
   #files: FilesMaker | undefined
   #boot = new AbortController()
@@ -171,12 +186,14 @@ class RunningLab implements Lab {
       watch: spec.watch ?? [],
       held: () => this.#recorder?.held() ?? [],
     })
+    this.query = liveQuery({ booted: () => this.booted, log, isCut: () => this.isCut })
     this.#events = createLabEvents(nodes)
     this.#status = createStatus({
       ...{ run, nodes, clock },
       record: (observation) => void log.append(observation),
       more: () => ({
         unwritten: this.#unwritten.now,
+        ...(this.#direction?.covered && { covered: this.#direction.covered }),
         ...(this.#pauser.paused && { paused: this.#pauser.paused }),
         ...(this.pool && { pool: this.pool.summary }),
       }),
@@ -293,12 +310,42 @@ class RunningLab implements Lab {
       await this.spec.setup(setupContext(this, booted, labFolder))
       signal.throwIfAborted()
       this.#status.to('ready')
+      this.#direct(booted, labFolder, signal)
       if (this.pool) await this.#pauser.keep()
     } catch (error) {
       if (signal.aborted) return
       console.error('boot failed:', error)
       this.#status.fail(error)
     }
+  }
+
+  #direct(booted: BootedCluster, folder: string, signal: AbortSignal): void {
+    if (!this.spec.direct) return
+    this.#direction = startDirector(this.spec.direct, {
+      actions: setupContext(this, booted, folder, 'schedule'),
+      history: this.history,
+      query: this.query,
+      create: endpointWriter(booted, signal),
+      signal,
+      now: () => Math.round(this.#clock.now()),
+      passed: (task) =>
+        this.grading.results().tasks.some(({ id, status }) => id === task && status === 'pass'),
+      record: (observation) => void this.log.append(observation),
+      inTurn: (work) => this.#inTurn(work),
+      // Publish later, because a director may cover the lab before `startDirector` has returned.
+      onCover: () => queueMicrotask(() => this.#status.tell()),
+    })
+    this.#direction.done.catch((error: unknown) => {
+      console.error('the director failed:', error)
+      this.#status.fail(error)
+    })
+  }
+
+  async start(words: readonly string[]): Promise<string> {
+    await this.#past(['resetting', 'booting', 'usable'])
+    await this.awake()
+    if (!this.#direction) throw nothingToStart()
+    return this.#direction.start(words)
   }
 
   /** Injects a fault or repairs one. New faults wait until setup has finished, because setup needs every node. */
@@ -393,6 +440,7 @@ class RunningLab implements Lab {
 
   async #tearDown(): Promise<void> {
     this.#boot.abort(new HalabError('interrupted', 'the lab was ended or reset'))
+    this.#direction = undefined
     this.terminals.closeAll()
     await this.#recorder?.[Symbol.asyncDispose]()
     this.#recorder = undefined

@@ -86,6 +86,8 @@ export const LIMITS = {
   /** A boot that takes longer than this has failed. */
   bootTimeoutMs: 180_000,
   setupTimeoutMs: 60_000,
+  /** How often a lab's director looks at what it waits for. A person does not notice this delay. */
+  directorPollMs: 200,
   /**
    * Time limit for the API server to accept an object. A running server needs milliseconds, but a server that is
    * starting or overloaded needs seconds.

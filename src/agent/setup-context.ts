@@ -1,4 +1,4 @@
-/** The operations that a lab's `setup` can use. The evidence records each of them as done by `setup`. */
+/** The operations that a lab's `setup` can use. The evidence records each of them, and who did it. */
 import type { ExecOptions, ExecResult } from '../engines/types.ts'
 import { errorBody, HalabError } from '../errors.ts'
 import { drawFrom, type RecorderWrites, type SetupContext } from '../grading/index.ts'
@@ -32,7 +32,9 @@ export function setupContext(
   lab: SetupLab,
   { cluster, services }: BootedCluster,
   folder: string,
+  by: 'setup' | 'schedule' = 'setup',
 ): SetupContext {
+  const who = by === 'setup' ? 'set-up' : 'director'
   const { seed } = lab.run
   const draw = (salt: string, n: number) => drawFrom(seed, salt, n)
 
@@ -55,12 +57,12 @@ export function setupContext(
       node: name,
       argv: told,
       exitCode: result.exitCode,
-      by: 'setup',
+      by,
     })
     if (result.exitCode === 0) return result
     throw new HalabError(
       'setup-failed',
-      `set-up: ${told.join(' ')} on ${name} failed: ${result.stderr.trim()}`,
+      `${who}: ${told.join(' ')} on ${name} failed: ${result.stderr.trim()}`,
     )
   }
 
@@ -78,12 +80,12 @@ export function setupContext(
     },
     async unit(node, verb, name) {
       const found = services.get(node)?.init
-      const result = found && (await controlUnit(found, verb, name, 'setup'))
+      const result = found && (await controlUnit(found, verb, name, by))
       const argv = ['systemctl', verb, name]
-      lab.log.append({ kind: 'command', node, argv, exitCode: result?.ok ? 0 : 1, by: 'setup' })
+      lab.log.append({ kind: 'command', node, argv, exitCode: result?.ok ? 0 : 1, by })
       if (result?.ok) return
       const why = result?.why ?? 'there is no such node'
-      throw new HalabError('setup-failed', `set-up: ${argv.join(' ')} on ${node} failed: ${why}`)
+      throw new HalabError('setup-failed', `${who}: ${argv.join(' ')} on ${node} failed: ${why}`)
     },
     async apply(file) {
       const input = await readTextFile(`${folder}/${file}`)
@@ -99,9 +101,7 @@ export function setupContext(
     },
     recorderWrites: (how) => lab.recorderWrites(how),
     async fault(request: FaultRequest): Promise<void> {
-      await injectFault(cluster, { ...request, by: 'setup' }, (observation) =>
-        lab.log.append(observation),
-      )
+      await injectFault(cluster, { ...request, by }, (observation) => lab.log.append(observation))
     },
     until: (what, condition, timeoutMs = LIMITS.setupTimeoutMs) =>
       lab.until(what, condition, timeoutMs),

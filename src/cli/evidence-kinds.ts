@@ -24,5 +24,6 @@ const KINDS: Record<EvidenceKind, true> = {
   answer: true,
   verdict: true,
   command: true,
+  note: true,
 }
 export const EVIDENCE_KINDS = Object.keys(KINDS)

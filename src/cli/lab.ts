@@ -20,6 +20,7 @@ const HELP = `What you can do to your lab from here:
   lab hint TASK                   the next hint
   lab answer TASK VALUE           answer a question task with a name or a number, in any
                                   form that a tool prints: cp-1, node/cp-1, 14.2 s, 1m5s
+  lab start [WORD…]               start the game or the next drill, in labs that have them
   lab nodes                       nodes and their addresses
   lab evidence [--follow] [--kind KIND]
                                   what was recorded in this lab: leases, probes, processes, faults.
@@ -44,7 +45,17 @@ Each command accepts --json. Exit status: 0 done, 1 a task or a check failed, 2 
 `
 
 /** The commands of `lab`, without the names of faults, which are commands, too. */
-const VERBS = ['check', 'hint', 'answer', 'nodes', 'evidence', 'load', 'linkerd-check', 'reset']
+const VERBS = [
+  'check',
+  'hint',
+  'answer',
+  'start',
+  'nodes',
+  'evidence',
+  'load',
+  'linkerd-check',
+  'reset',
+]
 
 type Streams = Pick<Io, 'stdin' | 'stdout' | 'stderr'>
 
@@ -149,6 +160,10 @@ async function runVerb(verb: string, words: Words, agent: AgentClient, io: Io): 
         throw usage('the correct form is `lab answer TASK VALUE`')
       const { answer } = await import('./commands/task.ts')
       return answer(agent, task, value, io)
+    }
+    case 'start': {
+      const { start } = await import('./commands/start.ts')
+      return start(agent, rest, io)
     }
     case 'nodes': {
       exactly(0, rest, 'lab nodes')

@@ -4,7 +4,9 @@ import type { Interval } from './interval.ts'
 import type { LabSpec } from './labs/lab-definition.ts'
 import type { Verdict } from './verdict.ts'
 import type { ModeMemory } from './mode-memory.ts'
-import type { ExecResult } from '../engines/types.ts'
+import type { LiveQuery } from './live-query.ts'
+
+export type * from './live-query.ts'
 
 export interface GraderContext {
   readonly history: History
@@ -29,22 +31,3 @@ export interface GraderContext {
 }
 
 export type Check = (context: GraderContext) => Verdict | Promise<Verdict>
-
-/** Queries to the running cluster, with the grader's own credentials. They never change the lab. */
-export interface LiveQuery {
-  /** GET of an API path, e.g. `/api/v1/namespaces/default/configmaps/hello`, from any API server that answers. */
-  get<T>(path: string, signal?: AbortSignal): Promise<Observed<T>>
-  /**
-   * Runs a read-only command on a node; it is recorded as `command`. Like `get`, it stops at the latest when the
-   * check's time is up.
-   */
-  exec(node: string, argv: readonly string[], signal?: AbortSignal): Promise<Observed<ExecResult>>
-}
-
-/**
- * The result of a query to the running cluster. "Not found" is an answer with `status: 404`. If no answer
- * came, there is no status.
- */
-export type Observed<T> =
-  | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly status?: number; readonly reason: string }

@@ -197,6 +197,7 @@ export function createHistory(options: HistoryOptions = {}): History {
         .webhooks(watched('webhooks', since))
         .filter(({ configuration }) => name === undefined || configuration === name),
     answers: (task) => (indexes.answers.get(task) ?? []).filter(({ ms }) => ms >= start()),
+    notes: (topic) => indexes.notes.filter((note) => topic === undefined || note.topic === topic),
     gaps(source) {
       // `lb` is left out, because the balancer does not report objects.
       const servers = indexes.probes.targets().filter((target) => target !== 'lb')

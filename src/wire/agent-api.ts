@@ -8,6 +8,7 @@
  *   POST /v1/tasks/ID/hint             Hint
  *   POST /v1/tasks/ID/answer {value}   TaskResult
  *   POST /v1/faults    FaultRequest    FaultReceipt
+ *   POST /v1/start     {words}         StartReceipt; starts what the lab's director waits for
  *   GET  /v1/evidence?follow=1&kind=K&from=N   application/x-ndjson, one Evidence per line
  *   POST /v1/pause     {by?: 'class'}  {name, state}; `by` is set if the learner's class is over
  *   POST /v1/resume · /v1/reset · /v1/end                 {name, state}
@@ -49,6 +50,11 @@ export interface FaultReceipt {
   readonly at: string
   /** Line number of the fault's `begin` in the evidence. */
   readonly evidence: number
+}
+
+export interface StartReceipt {
+  /** The lab's sentence about what has begun. */
+  readonly message: string
 }
 
 export interface TerminalSummary {

@@ -35,6 +35,7 @@ export type Observation =
   | AnswerObservation
   | VerdictObservation
   | CommandObservation
+  | NoteObservation
 
 export type Actor = 'learner' | 'setup' | 'instructor' | 'schedule'
 
@@ -296,4 +297,13 @@ export interface CommandObservation {
   readonly argv: readonly string[]
   readonly exitCode: number | null
   readonly by: Actor | 'grader'
+}
+/** Something that a lab's director reports, such as the beginning of a game. */
+export interface NoteObservation {
+  readonly kind: 'note'
+  /** A word by which the lab's grader finds the note. */
+  readonly topic: string
+  /** A sentence for the timeline. */
+  readonly text: string
+  readonly values?: Readonly<Record<string, string | number | boolean>>
 }

@@ -75,6 +75,8 @@ export interface RunSummary {
   readonly error?: ErrorBody
   /** Set while evidence and verdicts wait in memory because a full disk refuses them. Says why, and what to do. */
   readonly unwritten?: ErrorBody
+  /** Set while the lab hides its map and its evidence from the learner: the sentence to show instead. */
+  readonly covered?: string
   /** Set if a server started the lab in advance. It has no user until it is claimed. */
   readonly pool?: {
     readonly claimedAt: string | null

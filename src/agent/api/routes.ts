@@ -32,6 +32,7 @@ const ID = '([a-z0-9][a-z0-9-]*)'
 
 const checkBody = z.strictObject({ tasks: z.array(z.string()).optional() })
 const answerBody = z.strictObject({ value: z.string().max(ANSWER_CHARS, ANSWER_TOO_LONG) })
+const startBody = z.strictObject({ words: z.array(z.string().max(100)).max(10) })
 const pauseBody = z.strictObject({ by: z.literal('class').optional() })
 const terminalBody = z.strictObject({ node: z.string() })
 const faultBody = z.strictObject({
@@ -66,6 +67,9 @@ export const routes: readonly Route[] = [
       by: caller === 'learner' ? 'learner' : (request.by ?? 'learner'),
     })
   }),
+  route('POST', '/v1/start', BOTH, async ({ lab, body }) => ({
+    message: await lab.start(parse(startBody, body).words),
+  })),
   route('POST', '/v1/pause', HOST, async ({ lab, body }) => {
     await lab.pause(parse(pauseBody, body).by)
     return stateOf(lab)

@@ -80,6 +80,9 @@ async function answer(
   // Do not count requests for `/v1/run` as activity, because every listing of the labs sends one to each lab.
   if (url.pathname !== '/v1/run') lab.presence.touch(client)
   if (request.method === 'GET' && url.pathname === '/v1/evidence') {
+    const { covered } = lab.summary()
+    if (covered && caller === 'learner')
+      throw new HalabError('covered', 'the lab hides its evidence for now', { hint: covered })
     if (url.searchParams.has('follow')) {
       response.once('close', lab.presence.attach(client))
       if (client === 'pool' && lab.pool) response.once('close', lab.pool.keepAlive())

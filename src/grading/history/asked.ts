@@ -6,6 +6,7 @@ import type {
   Evidence,
   FaultObservation,
   LabState,
+  NoteObservation,
   Watched,
 } from '../../wire/evidence.ts'
 import type { NodeSummary } from '../../wire/lab.ts'
@@ -22,6 +23,11 @@ import type { AutoscalerChange, PdbChange, WebhookChange, WorkloadChange } from 
 
 /** A line of the log about a fault. Its `evidence` is the number of the line itself. */
 export interface Fault extends FaultObservation {
+  readonly ms: number
+  readonly evidence: readonly number[]
+}
+/** What the lab's director has reported. */
+export interface Note extends Required<Omit<NoteObservation, 'kind'>> {
   readonly ms: number
   readonly evidence: readonly number[]
 }
@@ -107,6 +113,8 @@ export interface History {
   autoscalers(which?: Which): readonly AutoscalerChange[]
   webhooks(which?: Omit<Which, 'namespace'>): readonly WebhookChange[]
   answers(task: string): readonly Answer[]
+  /** The notes of the lab's director, or those with this topic, oldest first. */
+  notes(topic?: string): readonly Note[]
   /** When `source` (`leases`, `leases/cp-1`, `etcd/cp-2`, `pods` …) could not be observed. */
   gaps(source: string): readonly Interval[]
   /**

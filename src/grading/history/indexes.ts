@@ -1,7 +1,7 @@
 /** All indexes of one epoch. Each line is passed to the index to which it belongs. */
 import type { Evidence, EvidenceHead } from '../../wire/evidence.ts'
 import { createAppIndex } from './apps.ts'
-import type { Answer, Fault } from './asked.ts'
+import type { Answer, Fault, Note } from './asked.ts'
 import { createBalancerIndex } from './balancers.ts'
 import { createEndpointsIndex } from './endpoints.ts'
 import { createGapIndex } from './gaps.ts'
@@ -25,6 +25,7 @@ export function createIndexes() {
   const balancers = createBalancerIndex()
   const members = createMemberListIndex()
   const faults: Fault[] = []
+  const notes: Note[] = []
   const answers = new Map<string, Answer[]>()
   const here = ({ n, ms }: EvidenceHead) => ({ ms, evidence: [n] })
 
@@ -63,6 +64,9 @@ export function createIndexes() {
       case 'fault':
         faults.push({ ...line, ...here(line) })
         return
+      case 'note':
+        notes.push({ topic: line.topic, text: line.text, values: line.values ?? {}, ...here(line) })
+        return
       case 'answer':
         answers.set(line.task, [
           ...(answers.get(line.task) ?? []),
@@ -75,5 +79,5 @@ export function createIndexes() {
     }
   }
   const each = { leases, processes, probes, gaps, balancers, objects, endpoints, members }
-  return { append, ...each, apps, watched, faults, answers }
+  return { append, ...each, apps, watched, faults, notes, answers }
 }

@@ -1,9 +1,9 @@
-/** The definition of a lab, which `labs/<id>/lab.ts` exports: pure data and one `setup` function. */
-import type { ExecOptions, ExecResult } from '../../engines/types.ts'
+/** The definition of a lab, which `labs/<id>/lab.ts` exports: pure data, and the functions `setup` and `direct`. */
 import type { Watched } from '../../wire/evidence.ts'
-import type { FaultRequest } from '../../wire/agent-api.ts'
 import type { Addon } from '../../wire/addons.ts'
 import type { EngineName, LabTimers, TaskSummary, Topology } from '../../wire/lab.ts'
+import type { Director } from './director.ts'
+import type { RecorderWrites, SetupContext } from './setup-context.ts'
 
 export type { LabTimers }
 
@@ -34,17 +34,16 @@ export interface LabSpec {
    */
   readonly recorder?: { readonly writes: RecorderWrites }
   readonly setup: (context: SetupContext) => Promise<void>
+  /**
+   * What the lab does while the learner works in it. It starts when the lab is ready, and again after each reset. If it
+   * throws, the lab fails.
+   */
+  readonly direct?: (director: Director) => Promise<void>
   readonly tasks: readonly TaskSpec[]
   readonly engines: readonly EngineName[]
   /** For each engine on which the lab does not run, the reason: a sentence for learners who choose that engine. */
   readonly notOn?: Readonly<Partial<Record<EngineName, string>>>
 }
-/**
- * How often the recorder writes to the cluster. `on`: seven small writes per second, by which the recorder detects
- * outages. `sparse`: one write through the endpoint every 2 s. `off`: none. If the recorder does not write to a target,
- * it cannot detect whether writes fail there, and records a gap of `api/TARGET/write`.
- */
-export type RecorderWrites = 'on' | 'sparse' | 'off'
 
 export interface AppProbe {
   readonly name: string
@@ -62,39 +61,3 @@ export interface TaskSpec extends TaskSummary {
    */
   readonly hints: Readonly<Record<string, readonly string[]>>
 }
-
-/**
- * The functions that a lab's set-up can use. On the nodes they act as root, and on the workstation as the learner. The
- * set-up runs in the agent once the lab is `usable`, and everything that it does is recorded with `by: "setup"`. Each
- * function throws `setup-failed` if it fails.
- */
-export interface SetupContext {
-  readonly seed: number
-  readonly topology: Topology
-  /** A number in [0, n), determined by seed and `salt`. */
-  draw(salt: string, n: number): number
-  /** One of `choices`, determined by seed and `salt`. */
-  pick<T>(salt: string, choices: readonly [T, ...T[]]): T
-  /** Runs a command on a node; fails unless it exits with 0. */
-  exec(node: string, argv: readonly string[], options?: ExecOptions): Promise<ExecResult>
-  readFile(node: string, path: string): Promise<string>
-  /**
-   * Replaces the file atomically, so that a kubelet never reads half a manifest. If `mode` is absent, the new file gets
-   * the mode of the old one.
-   */
-  writeFile(node: string, path: string, content: string, mode?: number): Promise<void>
-  /** Does what `systemctl VERB UNIT` does, and returns when that command would have returned. */
-  unit(node: string, verb: UnitVerb, unit: string): Promise<void>
-  /** Applies a manifest from the lab's folder. */
-  apply(file: string): Promise<void>
-  /**
-   * Sets how often the recorder writes, until the next call or reset. At the start and after a reset, the lab's
-   * definition decides.
-   */
-  recorderWrites(how: RecorderWrites): void
-  fault(request: Omit<FaultRequest, 'by'>): Promise<void>
-  /** Polls until `condition` returns true; throws `boot-timeout`, which names `what`. */
-  until(what: string, condition: () => Promise<boolean>, timeoutMs?: number): Promise<void>
-}
-
-export type UnitVerb = 'start' | 'stop' | 'restart' | 'reload' | 'enable' | 'disable'

@@ -90,6 +90,12 @@ const lab = object({
   watch: z.array(z.enum(WATCHED)).optional(),
   recorder: object({ writes: z.enum(['on', 'sparse', 'off']) }).optional(),
   setup: z.custom<LabSpec['setup']>((value) => typeof value === 'function', 'must be a function'),
+  direct: z
+    .custom<NonNullable<LabSpec['direct']>>(
+      (value) => typeof value === 'function',
+      'must be a function',
+    )
+    .optional(),
   tasks: z.array(task).min(1, 'must have at least one task').superRefine(uniqueIds),
   engines: z
     .array(engine, { error: "must be a list, such as ['namespaces']" })

@@ -15,6 +15,7 @@ import { adoptStyles } from '../elements/adopt-styles.ts'
 import { draggable } from '../elements/draggable.ts'
 import { el, setAttributes } from '../elements/dom.ts'
 import { readSetting, writeSetting } from '../lab-state/settings.ts'
+import { labCover } from './lab-cover.ts'
 
 for (const sheet of [live, map, nodes, rows, platform, menu, panels, keys, boot]) adoptStyles(sheet)
 
@@ -48,8 +49,9 @@ class LabLive extends HTMLElement {
   connectedCallback() {
     this.#abort = new AbortController()
     const { signal } = this.#abort
-    const map = el('div', { class: 'live-map' }, document.createElement('lab-map'))
+    const cluster = document.createElement('lab-map')
     const timeline = document.createElement('lab-timeline')
+    const map = el('div', { class: 'live-map' }, labCover([cluster, timeline], signal), cluster)
     const panels = document.createElement('lab-panels')
     this.replaceChildren(
       ...[map, this.#edge(EDGES.map, signal)],

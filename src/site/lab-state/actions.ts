@@ -359,7 +359,7 @@ function onEvent(event: AgentEvent) {
     update({ steps: [...steps, { stage: line.stage, ms: line.ms }] })
   }
   const news = narrator.tell(line)
-  if (news !== null) update({ news })
+  if (news !== null && !labState().run?.covered) update({ news })
 }
 
 function onRunEvent(run: RunSummary) {

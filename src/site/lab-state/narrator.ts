@@ -52,6 +52,8 @@ export class Narrator {
         return line.state === 'ready' && !line.stage ? 'The lab is ready' : null
       case 'node':
         return this.#tellNode(line)
+      case 'note':
+        return line.text
       default:
         return null
     }

@@ -31,7 +31,7 @@ export function drawMarks(
     }
     context.fillRect(x - 0.75, AXIS_PX - 12, kind === 'fault' ? 1.6 : 1, bottom - AXIS_PX + 12)
     context.font = `650 ${FONT}`
-    const label = kind === 'fault' ? words : `lab ${words}`
+    const label = kind === 'lab' ? `lab ${words}` : words
     const room = context.measureText(label).width
     const left = x + 5 + room > place.left + place.width
     const at = left ? x - 5 - room : x + 5

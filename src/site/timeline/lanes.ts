@@ -43,7 +43,7 @@ export interface Lane {
 
 export interface Mark {
   readonly ms: number
-  readonly kind: 'fault' | 'pass' | 'lab'
+  readonly kind: 'fault' | 'pass' | 'lab' | 'note'
   /** Text of the mark, for example `you: power off cp-1`, a task's title, or `ready`. */
   readonly words: string
   readonly line: number

@@ -141,6 +141,9 @@ export class Timeline {
         this.#marks.push({ ms, kind: 'pass', words, line: n, task })
         return
       }
+      case 'note':
+        this.#marks.push({ ms: line.ms, kind: 'note', words: line.text, line: line.n })
+        return
       // The timeline does not show these kinds of evidence.
       case 'answer':
       case 'autoscaler':

@@ -73,6 +73,8 @@ export function lineWords(line: Evidence): string {
       return `Pod ${line.namespace}/${line.name}: ${line.deleted ? 'deleted' : line.ready ? 'ready' : 'not ready'}${line.reason ? ` (${line.reason})` : ''}`
     case 'answer':
       return `you answered ${line.value}`
+    case 'note':
+      return line.text
     case 'balancer':
       return `${line.balancer}: ${line.server} is ${line.up ? 'in' : 'out of'} rotation`
     case 'lab':
