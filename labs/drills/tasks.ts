@@ -1,0 +1,82 @@
+/** The three tasks of a drill. Their hints fit every failure, so that they do not give this one away. */
+import type { TaskSpec } from '../../src/grading/index.ts'
+import { BACKUP, PARTS } from './failures.ts'
+import { FIRST_TRY_POINTS } from './limits.ts'
+
+const START = ['Run lab start. The drills come one after another, and each must be repaired first.']
+const FIND_PART = [
+  'Go through steps 1 to 5 of the lesson in order: balancers, API servers, etcd, nodes, Pods. Stop at the first one that looks different from the healthy cluster.',
+  'An API server that answers, but is not ready, usually lacks its etcd member. A scheduler or controller manager may be in trouble only because its API server is. In kubectl -n kube-system get pods, also look for a Pod that is missing.',
+  `To compare every node with its backup, run: for node in lb-1 lb-2 cp-1 cp-2 cp-3 w-1 w-2; do echo "== $node"; ssh $node tar -dPf ${BACKUP}; done`,
+]
+const FIND_CULPRIT = [
+  'The program says why it cannot start. On its node, use crictl ps -a and crictl logs ID for a static Pod, and journalctl -u haproxy or journalctl -u kubelet otherwise.',
+  'If a static Pod has no container at all, look for its manifest: ls /etc/kubernetes/manifests',
+  `On the node, tar -dPf ${BACKUP} names the damaged file. If it is missing, answer with its name. Otherwise tar -xPOf ${BACKUP} FILE | diff - FILE shows the misspelt setting: answer with that.`,
+]
+const RESTORE = `On the node, tar -dPf ${BACKUP} names the damaged file, and tar -xPf ${BACKUP} FILE restores it. Then run systemctl restart haproxy on a balancer, or systemctl restart kubelet on any other node.`
+const READ_TIMELINE = [
+  'Look at the timeline from the mark of this drill until your repair. Four lanes matter: writes, the scheduler, the controller manager and web.',
+  'Add up the time in which writes or requests to web failed, or in which no process held the lease. The loss of a standby, or of one server out of three, is not a cost by itself.',
+  'Answer with every kind of work that stopped for 2 s or more, such as "writes web", or with "nothing". lab evidence shows the same as the timeline, with exact times.',
+]
+const NO_TRIES = [
+  'This task earns no points any more. You can still repair the failure and continue with the next drill. lab reset starts all drills again.',
+]
+
+export function tasksOfDrill(number: number): TaskSpec[] {
+  return [
+    {
+      id: `what-${number}`,
+      title: `Drill ${number}: what failed, on which node, and why?`,
+      points: FIRST_TRY_POINTS,
+      kind: 'question',
+      hints: {
+        'not-started': START,
+        'unclear-answer': [
+          `Answer with three words: the node, the part (${PARTS.join(', ')}), and the misspelt setting or the missing file. For example: cp-1 etcd server.crt`,
+        ],
+        'not-what-failed': FIND_PART,
+        'not-the-culprit': FIND_CULPRIT,
+        'no-tries-left': NO_TRIES,
+        '*': [...FIND_PART.slice(0, -1), ...FIND_CULPRIT.slice(0, -1), ...FIND_PART.slice(-1)],
+      },
+    },
+    {
+      id: `repair-${number}`,
+      title: `Drill ${number}: repair it`,
+      points: 2,
+      kind: 'do',
+      hints: {
+        'not-started': START,
+        'not-repaired': [
+          'A restart alone does not help, because a file on the node is damaged or missing. Find that file first.',
+          'Correct the setting with an editor, or restore the file from the backup. After many failed starts, the kubelet waits for up to five minutes before it tries again, and systemd gives up.',
+          RESTORE,
+        ],
+        'acts-without-lease': [
+          'The program runs again, but without leader election. Two of them may now act at the same time.',
+          `Set --leader-elect=true in its manifest, or restore the manifest: tar -xPf ${BACKUP} FILE`,
+        ],
+        'not-healthy-yet': [
+          'The verdict lists what is still missing. A new leader or a restarted Pod can take 20 s.',
+          'Undo what you changed while you searched: power nodes on, start units, uncordon workers.',
+        ],
+        '*': [RESTORE],
+      },
+    },
+    {
+      id: `cost-${number}`,
+      title: `Drill ${number}: which work stopped for 2 s or more?`,
+      points: FIRST_TRY_POINTS,
+      kind: 'question',
+      hints: {
+        'not-started': START,
+        'not-over-yet': ['The cost is known only when the failure is over. Repair it first.'],
+        'not-the-cost': READ_TIMELINE,
+        'no-tries-left': NO_TRIES,
+        '*': READ_TIMELINE,
+      },
+    },
+  ]
+}
