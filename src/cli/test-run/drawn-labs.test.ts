@@ -1,18 +1,29 @@
 import { expect, test } from 'vitest'
 import { drawLabs } from './drawn-labs.ts'
 
-const LABS = Array.from({ length: 26 }, (_, index) => `lab-${index}`)
+const labsOf = (module: string, length: number) =>
+  Array.from({ length }, (_, index) => ({ id: `${module}-${index}`, module }))
+const SHORT = labsOf('etcd', 26)
+const LABS = [...SHORT, ...labsOf('production', 4)]
+const KEYS = Array.from({ length: 30 }, (_, commit) => `commit-${commit}`)
 
 test('a key always draws the same third of the labs', () => {
-  expect(drawLabs(LABS, 'a')).toHaveLength(9)
-  expect(drawLabs(LABS.toReversed(), 'a').toReversed()).toEqual(drawLabs(LABS, 'a'))
+  expect(drawLabs(SHORT, 'a')).toHaveLength(9)
+  expect(drawLabs(LABS.toReversed(), 'a').toSorted()).toEqual(drawLabs(LABS, 'a').toSorted())
+})
+
+test('exactly one lab of the module production comes first, in the place of another lab', () => {
+  for (const key of KEYS) {
+    const modules = drawLabs(LABS, key).map((id) => id.split('-')[0])
+    expect(modules).toEqual(['production', ...Array<string>(8).fill('etcd')])
+  }
 })
 
 test('every lab is drawn within a few commits', () => {
-  const drawn = Array.from({ length: 20 }, (_, commit) => drawLabs(LABS, `commit-${commit}`))
-  expect(new Set(drawn.flat())).toEqual(new Set(LABS))
+  const drawn = KEYS.flatMap((key) => drawLabs(LABS, key))
+  expect(new Set(drawn)).toEqual(new Set(LABS.map(({ id }) => id)))
 })
 
 test('a course with a single lab still has its gate', () => {
-  expect(drawLabs(['only'], 'a')).toEqual(['only'])
+  expect(drawLabs(labsOf('etcd', 1), 'a')).toEqual(['etcd-0'])
 })

@@ -7,7 +7,7 @@ import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { checkoutDir } from '../../paths.ts'
 import { runTool, type RunnerOptions } from './child.ts'
-import { drawLabs, keyOfCommit, labIds } from './drawn-labs.ts'
+import { allLabs, drawLabs, keyOfCommit } from './drawn-labs.ts'
 import {
   readGate,
   readLessons,
@@ -50,7 +50,7 @@ export const stages: readonly Stage[] = [
   playwright(),
   lessons(),
   // The gate of all labs takes too long for every commit. `halab verify` runs it.
-  gate('gate', [], async (key) => drawLabs(await labIds(), key)),
+  gate('gate', [], async (key) => drawLabs(await allLabs(), key)),
   gate('example', ['--course', 'examples/team-course'], async () => []),
 ]
 
