@@ -193,6 +193,33 @@ test('the divider below the map moves by keyboard, and a double click resets it'
   complaints.splice(0)
 })
 
+test('a covered lab shows its sentence instead of the map and the timeline, and announces nothing', async ({
+  page,
+  halab,
+  complaints,
+}) => {
+  const agent = await openFakeLab(page, await halab.link('/start/welcome/'), { topology: base })
+  const note = (text: string) => {
+    const head = { n: 900, at: '2026-01-01T12:01:00Z', ms: 60_000, epoch: 1 }
+    agent.say({ type: 'evidence', line: { ...head, kind: 'note', topic: 'drill', text } })
+  }
+  await expect(page.locator('lab-map .row[data-tone=lead]')).toHaveCount(3)
+  note('The drill begins')
+  await expect(page.locator('.news')).toHaveText('The drill begins')
+  agent.cover('Find out what has failed.')
+  note('cp-1 loses power')
+  await expect(page.getByText('Find out what has failed.')).toBeVisible()
+  await expect(page.locator('lab-map')).toBeHidden()
+  await expect(page.locator('lab-timeline')).toHaveCSS('opacity', '0')
+  await expectAccessible(page)
+  agent.cover()
+  await expect(page.locator('lab-map')).toBeVisible()
+  await expect(page.locator('lab-timeline')).toHaveCSS('opacity', '1')
+  await expect(page.locator('.news')).toHaveText('The drill begins')
+  // Ignore the errors that the browser has logged for requests that only a real lab answers.
+  complaints.splice(0)
+})
+
 /** Returns the names of cards that overlap. */
 function overlapping(map: Locator): Promise<readonly string[]> {
   return map.evaluate((element) => {

@@ -68,6 +68,11 @@ export class FakeAgent {
     for (const socket of this.#events) void socket.close({ code: TERMINAL_CLOSE.forbidden })
   }
 
+  /** Covers the map and the timeline as a lab's director does. Without a sentence, uncovers them. */
+  cover(covered?: string) {
+    this.say({ type: 'run', run: { ...this.#run, ...(covered && { covered }) } })
+  }
+
   say(event: AgentEvent) {
     for (const socket of this.#events) socket.send(JSON.stringify(event))
   }

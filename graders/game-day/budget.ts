@@ -81,7 +81,7 @@ function withinBudget(context: GraderContext, game: Game, budget: Budget): Verdi
     const next = 'Find the weakness on the timeline, and remove it before the next game.'
     return fail(budget.codeOf(worst), `${spent}${costWords(worst)} ${next}`, evidence)
   }
-  if (!game.end) return playing(context, game, `So far: ${spent}`)
+  if (!game.end) return playing(context, game, spent)
   const [unseen] = complement([...pauses], window).flatMap((each) => clip(up.gaps, each))
   if (unseen && lost.atMost > limitMs) return notObserved(unseen)
   return won(context, game, spent + costWords(worst), evidence)

@@ -68,8 +68,8 @@ async function hold(
       .faults()
       .findLast((each) => each.fault === fault && each.target === target && !each.seen)
     if (last?.phase === 'end') {
-      director.note('again', `${target} is still broken, and fails again`)
       await director.fault({ fault, target })
+      director.note('again', `${target} is still broken, and has failed again`)
     }
     return false
   })
