@@ -37,6 +37,13 @@ describe('the network state reported by the kernel', () => {
     })
   })
 
+  it('leaves out the connections of an address that has moved to another node', () => {
+    const table = line('0C001EAC:D111', '01', '01', '00000003')
+    const silent = (held: string) => connectionsOf(table, new Set(['172.30.0.12']), [held]).silent
+    expect(silent('172.30.0.11')).toEqual(['<172.30.0.12:2380'])
+    expect(silent('172.30.0.9')).toEqual([])
+  })
+
   it('counts segments that were resent and packets that were never sent', () => {
     const tcp = 'Tcp: InSegs RetransSegs\nTcp: 7 42\n'
     const ip = 'Ip: ForwDatagrams OutRequests OutTransmits\nIp: 10 100 107\n'

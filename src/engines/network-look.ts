@@ -46,9 +46,13 @@ export type ReadNetworkFile = (name: string, bytes: number) => string | Promise<
 
 /**
  * Returns a function that looks at a node's network. It lists the connections only if packets were lost or a connection
- * was silent before, because the list takes milliseconds.
+ * was silent before, because the list takes milliseconds. `addresses`: the present addresses of a node whose address can
+ * move to another node.
  */
-export function networkLook(readFile: ReadNetworkFile): NetworkLook {
+export function networkLook(
+  readFile: ReadNetworkFile,
+  addresses?: () => Promise<readonly string[]>,
+): NetworkLook {
   const read = (...names: readonly (keyof typeof MOST_BYTES)[]) =>
     Promise.all(names.map(async (name) => readFile(name, MOST_BYTES[name])))
   let lost = -1
@@ -63,7 +67,8 @@ export function networkLook(readFile: ReadNetworkFile): NetworkLook {
     const hasCause = now === null ? looks % LOOKS_WITHOUT_COUNT === 0 : now !== lost
     lost = now ?? lost
     const tables = hasCause || doubtful.length > 0 ? await read('tcp', 'tcp6') : []
-    const { silent, heard } = connectionsOf(tables.join('\n'), new Set(others))
+    const held = tables.length > 0 ? await addresses?.() : undefined
+    const { silent, heard } = connectionsOf(tables.join('\n'), new Set(others), held)
     doubtful = [...new Set([...doubtful, ...silent])].filter((key) => !heard.includes(key))
     return { routed: others.filter((address) => hasRoute(routes, address)), silent, heard }
   }
@@ -100,10 +105,15 @@ export function hasRoute(routes: string, address: string): boolean {
   return best.leads
 }
 
-/** Parses `/proc/net/tcp` and `/proc/net/tcp6`. The end with the lower port counts as the server. */
+/**
+ * Parses `/proc/net/tcp` and `/proc/net/tcp6`. The end with the lower port counts as the server. If `held` lists the
+ * node's addresses, connections of other addresses are left out: they are silent because their address has
+ * moved, and not because the node is cut off.
+ */
 export function connectionsOf(
   table: string,
   others: ReadonlySet<string>,
+  held?: readonly string[],
 ): Pick<NetworkView, 'silent' | 'heard'> {
   const silent = new Set<string>()
   const open = new Set<string>()
@@ -114,7 +124,8 @@ export function connectionsOf(
     if (state !== STATE.established && state !== STATE.opening) continue
     const [address, port] = endOf(there)
     if (!others.has(address)) continue
-    const own = endOf(here)[1]
+    const [ownAddress, own] = endOf(here)
+    if (held && !held.includes(ownAddress)) continue
     const server = Math.min(port, own)
     if (server >= NODE_PORTS.first && server <= NODE_PORTS.last) continue
     const key = port < own ? `>${address}:${port}` : `<${address}:${own}`

@@ -149,7 +149,10 @@ export class NamespaceNode implements Node {
       sandbox,
       relays: createRelays(sandbox.pid, `${paths.sockets}/${this.name}`),
       pods: createPodNetwork(sandbox.pid, this.podCidr),
-      network: networkLook((name, bytes) => readStart(`/proc/${sandbox.pid}/net/${name}`, bytes)),
+      network: networkLook(
+        (name, bytes) => readStart(`/proc/${sandbox.pid}/net/${name}`, bytes),
+        this.role === 'load-balancer' ? () => this.addresses() : undefined,
+      ),
       off: new AbortController(),
     }
     sandbox.ended
