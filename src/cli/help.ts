@@ -62,8 +62,8 @@ The same command continues the same seat.`
 
 export const SETS_HELP = `
 If you name no set, the programs that every lab needs are installed. The sets have programs that only
-some labs need: coredns, metrics-server, knative, helm, kind. \`halab up\` also installs those that
-its lab needs.`
+some labs need: coredns, metrics-server, knative, helm, prometheus, kind. \`halab up\` also installs
+those that its lab needs.`
 
 export const FAULT_HELP = `
 Examples:
@@ -131,7 +131,7 @@ export const ARGUMENTS: Readonly<Record<string, string>> = {
   names: 'recordings, by the names in content/recordings; by default all',
   stages:
     'prettier, astro, eslint, tsc, imports, knip, unit, integration, browser, lessons, gate; by default all',
-  sets: 'coredns, metrics-server, knative, helm, kind',
+  sets: 'coredns, metrics-server, knative, helm, prometheus, kind',
   'lti remove id': 'id of a platform; `halab lti list` shows it',
   node: 'a node, such as cp-1, w-1, lb-1 or workstation',
   argv: 'the command and its arguments, after --',

@@ -14,5 +14,8 @@ export interface Acquisition {
   /**
    * Turns a finished file into the installed program: makes it executable, moves it into place and records its origin.
    */
-  adopt(binary: string, file: string, origin: Omit<Provenance, 'at' | 'version'>): Promise<void>
+  adopt(binary: string, file: string, origin: Origin): Promise<void>
 }
+
+/** `version` is needed only if it is not the pinned one. */
+type Origin = Omit<Provenance, 'at' | 'version'> & { readonly version?: string }

@@ -5,7 +5,7 @@ import { builtShare } from './costs.ts'
 import { noteFallback } from './from-download.ts'
 import { findGo, goBuild } from './go-build.ts'
 import { runStep } from './progress.ts'
-import { binaryNames, upstreamOf } from './versions.ts'
+import { binaryNames, moduleVersion, upstreamOf } from './versions.ts'
 import type { Acquisition } from './acquisition.ts'
 
 /**
@@ -42,7 +42,7 @@ export async function buildFromSource(
     })
     await adopt(binary, output, {
       from: 'build',
-      source: `${upstream.binaries[binary]}@v${upstream.version} by ${go.version}`,
+      source: `${upstream.binaries[binary]}@v${moduleVersion(upstream)} by ${go.version}`,
       sha256: null,
     })
   }

@@ -34,6 +34,9 @@ export const FIRST_RETRY_MS = 500
 /** Time limit for a program to print its version. kube-apiserver takes 0.3 s on an idle machine. */
 export const VERSION_TIMEOUT_MS = 10_000
 
+/** Time limit for one command that fetches a Debian package or the package lists, or that unpacks a package. */
+export const PACKAGE_TIMEOUT_MS = 300_000
+
 /** The oldest usable minor version of Go. From 1.21 on, Go can download the toolchain that a go.mod requires. */
 export const OLDEST_GO_MINOR = 21
 /**

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import type { OfferedProgram } from '../wire/class-api.ts'
 import { isThere, toolchainPlaces } from './bin-dir.ts'
 import { sha256Of } from './download.ts'
+import { readProvenance } from './provenance.ts'
 import { programSets, systemOf, thisArch, upstreams, type Upstream } from './versions.ts'
 
 export interface InstalledProgram extends OfferedProgram {
@@ -31,11 +32,13 @@ export function createOffer(
   return async () => {
     const found: InstalledProgram[] = []
     for (const group of groups) {
-      const { bin } = toolchainPlaces(cache, group)
+      const { bin, provenance } = toolchainPlaces(cache, group)
+      const recorded = await readProvenance(provenance)
       for (const upstream of group.filter((each) => systemOf(each) === 'linux')) {
         for (const name of Object.keys(upstream.binaries)) {
           const path = join(bin, name)
-          if (!(await isThere(path))) continue
+          // A distribution's program has another version, and needs the libraries of that distribution.
+          if (!(await isThere(path)) || recorded[name]?.from === 'package') continue
           const file = await stat(path)
           const { version } = upstream
           const sha256 = await sumOf(path, file)

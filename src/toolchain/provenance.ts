@@ -3,9 +3,9 @@ import { readFile } from 'node:fs/promises'
 import { replaceFile } from '../disk/index.ts'
 
 export interface Provenance {
-  readonly from: 'path' | 'class' | 'download' | 'build'
+  readonly from: 'path' | 'class' | 'download' | 'package' | 'build'
   readonly version: string
-  /** Where the program came from: a URL, a path or a Go package. */
+  /** Where the program came from: a URL, a path, a Debian package or a Go package. */
   readonly source: string
   /** Checksum of the downloaded file (for etcd, the archive); null if nothing was downloaded. */
   readonly sha256: string | null

@@ -28,6 +28,14 @@ export interface Upstream {
     /** Path of a program inside `file`, if that is an archive. */
     readonly member?: string
   }
+  /** Set if the programs may come from Debian's or Ubuntu's packages, in any version from `oldest` on. */
+  readonly debian?: {
+    /** Packages that may contain the programs, in the order in which they are tried. */
+    readonly packages: readonly string[]
+    readonly oldest: string
+  }
+  /** True if release 3.5.1 is the Go module v0.305.1. Prometheus numbers its module in this way. */
+  readonly hasZeroMajorModule?: boolean
   /** Folders of Go modules whose YAML files the programs need, e.g. Knative's manifests. Subfolders are included. */
   readonly files?: readonly { readonly module: string; readonly folder: string }[]
   readonly ldflags: readonly string[]
@@ -49,6 +57,7 @@ export const programSets: Readonly<Record<ProgramSet, Upstream>> = {
   'metrics-server': { name: 'metrics-server', ...table['metrics-server'] },
   knative: { name: 'knative', ...table.knative },
   helm: { name: 'helm', ...table.helm },
+  prometheus: { name: 'prometheus', ...table.prometheus },
   kind: { name: 'kind', ...table.kind },
 }
 
@@ -70,6 +79,13 @@ export function upstreamOf(binary: string, all: readonly Upstream[] = upstreams)
 /** The operating system that the programs are built for, as Go names it. */
 export function systemOf({ onHost }: Upstream): string {
   return onHost ? process.platform : 'linux'
+}
+
+/** The version of the Go module that belongs to a release, without `v`. */
+export function moduleVersion(upstream: Upstream, release: string = upstream.version): string {
+  if (!upstream.hasZeroMajorModule) return release
+  const [major = '', minor = '', patch = ''] = release.split('.')
+  return `0.${major}${minor.padStart(2, '0')}.${patch}`
 }
 
 /** Replaces `{version}`, `{major}`, `{minor}`, `{os}`, `{arch}` and `{binary}` in a pattern. */

@@ -4,7 +4,7 @@
  */
 
 /** Programs that are installed only when a lab needs them. Each is an entry in toolchain/versions.json. */
-export type ProgramSet = 'coredns' | 'metrics-server' | 'knative' | 'helm' | 'kind'
+export type ProgramSet = 'coredns' | 'metrics-server' | 'knative' | 'helm' | 'prometheus' | 'kind'
 
 interface AddonFacts {
   readonly needs: readonly Addon[]
@@ -16,7 +16,14 @@ interface AddonFacts {
  * installs.
  */
 export type Addon =
-  'kube-proxy' | 'dns' | 'metrics-server' | 'helm' | 'knative' | 'linkerd' | 'linkerd-ha'
+  | 'kube-proxy'
+  | 'dns'
+  | 'metrics-server'
+  | 'helm'
+  | 'prometheus'
+  | 'knative'
+  | 'linkerd'
+  | 'linkerd-ha'
 
 export const ADDONS: Readonly<Record<Addon, AddonFacts>> = {
   'kube-proxy': { needs: [], programs: [] },
@@ -24,6 +31,7 @@ export const ADDONS: Readonly<Record<Addon, AddonFacts>> = {
   // API servers reach metrics-server through its Service.
   'metrics-server': { needs: ['kube-proxy'], programs: ['metrics-server'] },
   helm: { needs: [], programs: ['helm'] },
+  prometheus: { needs: [], programs: ['prometheus'] },
   // API servers reach Knative's webhook through its Service, and activators find the autoscaler by its DNS name.
   knative: { needs: ['dns'], programs: ['knative'] },
   // Linkerd's programs find each other by DNS name, and so do those of an application.

@@ -7,7 +7,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { errorBody } from '../../errors.ts'
 import { checkoutDir } from '../../paths.ts'
-import { programSets, upstreams, type Upstream } from '../versions.ts'
+import { moduleVersion, programSets, upstreams, type Upstream } from '../versions.ts'
 import { startAgain, toolsOf } from './go-mod.ts'
 
 const PROJECTS = [...upstreams, ...Object.values(programSets)]
@@ -62,7 +62,7 @@ function main(words: readonly string[]): number {
   let status = 0
   for (const { project, version } of wanted) {
     try {
-      raiseModule(project, version)
+      raiseModule(project, moduleVersion(project, version))
       raiseTable(project, version)
       showMentions(project)
     } catch (error) {
