@@ -1,5 +1,4 @@
 import {
-  type Finding,
   type GraderContext,
   type Verdict,
   defineGrader,
@@ -14,6 +13,7 @@ import {
   pass,
 } from '../src/grading/index.ts'
 import { NOTE_KEY, drawNote } from '../labs/etcd-quorum/note.ts'
+import { lastTold } from './etcd-quorum/last-told.ts'
 import { broughtBack, lostOne, lostTwo, quorumLostAt } from './etcd-quorum/losses.ts'
 
 export const grader = defineGrader({
@@ -27,22 +27,6 @@ export const grader = defineGrader({
     'bring-one-back': broughtBack,
   },
 })
-
-/**
- * How long a member's last answer is valid, in ms. Members are queried twice a second, and answer or time out within
- * another second.
- */
-const TOLD_WITHIN_MS = 2_000
-
-/**
- * Returns what `ask` finds at `ms`. The members may not have reported since then, because an answer is judged as soon
- * as the learner gives it. In that case, returns what `ask` finds at the time of their last report.
- */
-function lastTold<T>(ask: (ms: number) => Finding<T>, ms: number): Finding<T> {
-  const found = ask(ms)
-  const recent = found.seen === 'unknown' && found.gap.from > ms - TOLD_WITHIN_MS
-  return recent ? ask(found.gap.from - 1) : found
-}
 
 function leader(context: GraderContext): Promise<Verdict> {
   return judgeAnswer(context, 'leader', memberNamed(context.history), ({ said, ms }) =>

@@ -1,0 +1,161 @@
+import { type SetupContext, defineLab } from '../../src/grading/index.ts'
+import { startMonitoring } from './monitoring.ts'
+import { ALERT, RULE_FILE, RUN_NAMES, testFile } from './runs.ts'
+
+/** The rule that the learner begins with. It is the first rule that most people write. */
+const FIRST_RULE = `groups:
+  - name: my-rules
+    rules:
+      - alert: ${ALERT}
+        expr: leader_election_master_status == 0
+`
+
+const KILL_LEADER =
+  "leader=$(kubectl -n kube-system get lease kube-scheduler -o jsonpath='{.spec.holderIdentity}'); lab kill ${leader%_*}/kube-scheduler"
+const READ_METRIC =
+  'token=$(kubectl -n kube-system create token prometheus); for node in cp-1 cp-2 cp-3; do ssh $node "curl -sk --oauth2-bearer $token https://127.0.0.1:10259/metrics"; done | grep ^leader_election_master_status | tee ~/reading.txt'
+const READ_IN_THE_GAP = `${KILL_LEADER}; ${READ_METRIC}`
+const GOOD_RULE =
+  'Write expr: (sum(leader_election_master_status{job="scheduler"}) or vector(0)) == 0 and below it, with the same indentation, for: 8s'
+const LOAD_RULE =
+  'scp ~/no-leader.yml lb-1:/etc/prometheus/rules/ && ssh lb-1 systemctl reload prometheus'
+
+export const lab = defineLab({
+  id: 'watch-it',
+  title: 'Watch it',
+  module: 'production',
+  minutes: 30,
+  topology: { controlPlanes: 3, workers: 2, etcd: 'stacked', balancers: 1 },
+  addons: ['prometheus'],
+  setup,
+  engines: ['namespaces'],
+  notOn: {
+    kind: 'this lab runs Prometheus on the load balancer, but the one of kind can run only Envoy',
+  },
+  tasks: [
+    {
+      id: 'read-by-hand',
+      title: 'Read the metric of the schedulers while none of them leads',
+      points: 1,
+      kind: 'do',
+      hints: {
+        'no-reading': [
+          'Prepare the command that reads the metric first. After the kill, you have about 13 s.',
+          'Add | tee ~/reading.txt to that command, and run it right after you have killed the leading scheduler.',
+          READ_IN_THE_GAP,
+        ],
+        'metric-missing': [
+          'Look at the file: cat ~/reading.txt',
+          'A scheduler answers on 127.0.0.1:10259 of its own node, over HTTPS, and only to a client with a token.',
+          READ_IN_THE_GAP,
+        ],
+        'leader-in-reading': [
+          'The value 1 means that this scheduler was leading.',
+          'Kill the scheduler that the lease names, not a standby, and read the metric within 13 s.',
+          READ_IN_THE_GAP,
+        ],
+        'not-in-a-failover': [
+          'A standby reports 0 at any time. The task is to see that no scheduler reports 1.',
+          'Kill the leading scheduler, and read the metric on all three nodes within 13 s.',
+          READ_IN_THE_GAP,
+        ],
+        '*': [READ_IN_THE_GAP],
+      },
+    },
+    {
+      id: 'etcd-leader',
+      title: 'Ask Prometheus: on which node does etcd have its leader?',
+      points: 1,
+      kind: 'question',
+      hints: {
+        'not-the-leader': [
+          'etcd_server_has_leader says whether a member knows a leader. Another metric says whether it is the leader.',
+          "promtool query instant http://lb-1:9090 'etcd_server_is_leader == 1'",
+        ],
+        '*': [
+          'Look for the member whose metric etcd_server_is_leader is 1. The label instance names its node.',
+          "Run promtool query instant http://lb-1:9090 'etcd_server_is_leader == 1', then lab answer etcd-leader NODE",
+        ],
+      },
+    },
+    {
+      id: 'write-rule',
+      title: 'Write an alert that fires in a failover, but not in a deployment and not at rest',
+      points: 3,
+      kind: 'do',
+      hints: {
+        'no-rule': [
+          `The file ~/no-leader.yml needs a rule with the line alert: ${ALERT}`,
+          'For the form of a rule file, see: ssh lb-1 cat /etc/prometheus/rules/control-plane.yml',
+        ],
+        'rule-invalid': [
+          'promtool check rules ~/no-leader.yml shows the whole message.',
+          'The keys alert, expr and for must begin in the same column. A duration needs a unit, as in 30s.',
+          GOOD_RULE,
+        ],
+        'fires-at-rest': [
+          'At rest, two of the three schedulers report 0, because they are standbys.',
+          'Alert on the sum of all schedulers. The rule NoControllerManagerLeads on lb-1 shows how.',
+          GOOD_RULE,
+        ],
+        'fires-in-deployment': [
+          'In a deployment, each scheduler restarts, and no scheduler leads for a few seconds. See ~/runs/deployment.yml.',
+          'With for, the alert fires only if its condition holds for that long. A clean handover takes up to 5 s, and a failover at least 13 s.',
+          GOOD_RULE,
+        ],
+        'wrong-in-failover': [
+          'Look at the samples in ~/runs/failover.yml. Does your expression have a result while no scheduler leads, and for long enough?',
+          'The controller managers have the same metric, so select job="scheduler". The time after for must be shorter than 13 s.',
+          GOOD_RULE,
+        ],
+        'fits-only-recording': [
+          'The next failover will come at another time, and on another node.',
+          'Use neither time() nor the label instance. Ask how many schedulers lead, and for how long.',
+          GOOD_RULE,
+        ],
+        '*': ['promtool test rules ~/runs/*.yml tests your rule.', GOOD_RULE],
+      },
+    },
+    {
+      id: 'see-it-fire',
+      title: 'Load your rule into Prometheus, and make the alert fire and end',
+      points: 2,
+      kind: 'do',
+      hints: {
+        'not-loaded': [
+          'Prometheus reads the files /etc/prometheus/rules/*.yml on lb-1, but only when it starts or reloads.',
+          LOAD_RULE,
+        ],
+        'not-fired-yet': [
+          'Only a failover after you have loaded the rule counts. Use SIGKILL: after SIGTERM, a good rule stays silent.',
+          'Prometheus needs a few seconds to notice a failover. If it ended before the alert fired, shorten for to 8s or less, and load the rule again.',
+          KILL_LEADER,
+        ],
+        'fired-before': [
+          'Does the rule on lb-1 pass the three recorded runs? Correct it first.',
+          `Load it again, wait ten seconds, and then kill the leading scheduler. To load it: ${LOAD_RULE}`,
+        ],
+        'still-firing': [
+          'The alert should end a few seconds after another scheduler has taken over.',
+          'kubectl -n kube-system get lease kube-scheduler shows whether that has happened.',
+        ],
+        'prometheus-down': [
+          'ssh lb-1 journalctl -u prometheus shows why it has stopped. It does not start with an invalid rule file.',
+          'ssh lb-1 systemctl restart prometheus',
+        ],
+        '*': [LOAD_RULE, KILL_LEADER],
+      },
+    },
+  ],
+})
+
+async function setup(context: SetupContext): Promise<void> {
+  await Promise.all([
+    startMonitoring(context),
+    context.apply('web.yaml'),
+    context.writeFile('workstation', RULE_FILE, FIRST_RULE),
+    ...RUN_NAMES.map((name) =>
+      context.writeFile('workstation', `/home/learner/runs/${name}.yml`, testFile(name)),
+    ),
+  ])
+}
