@@ -47,3 +47,39 @@ test('a slow reader gets a history of many megabytes completely and in order', a
     await rm(folder, { recursive: true })
   }
 })
+
+test('a reader that already follows gets no line that is written while the lab is covered', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'hl-evidence-'))
+  let tell: (line: Evidence) => void = () => undefined
+  let covered = false
+  const log = {
+    async *read() {
+      yield line(1)
+    },
+    follow: (listener: typeof tell) => {
+      tell = listener
+      return () => undefined
+    },
+  }
+  const server = createServer((_, response) => {
+    void streamEvidence(log, new URLSearchParams('follow'), response, () => covered)
+  })
+  const path = join(folder, 'agent.sock')
+  await new Promise<void>((resolve) => server.listen(path, resolve))
+  try {
+    const seen: number[] = []
+    for await (const { n } of agentClient(path).evidence({ follow: true })) {
+      seen.push(n)
+      if (n > 1) break
+      covered = true
+      tell(line(2))
+      covered = false
+      tell(line(3))
+    }
+    expect(seen).toEqual([1, 3])
+  } finally {
+    server.closeAllConnections()
+    server.close()
+    await rm(folder, { recursive: true })
+  }
+})

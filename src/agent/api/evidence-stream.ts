@@ -9,10 +9,12 @@ import type { EvidenceLog } from '../evidence-log.ts'
  */
 const MAX_LAG_BYTES = 8 << 20
 
+/** Lines that are written while `isCovered` returns true are left out. */
 export async function streamEvidence(
   log: Pick<EvidenceLog, 'read' | 'follow'>,
   query: URLSearchParams,
   response: ServerResponse,
+  isCovered: () => boolean = () => false,
 ): Promise<void> {
   const kind = query.get('kind')
   const from = Math.max(1, Number(query.get('from') ?? 1) || 1)
@@ -28,7 +30,7 @@ export async function streamEvidence(
   let waitingBytes = 0
   let past = true
   const sendLive = (line: Evidence) => {
-    if (!wanted(line)) return
+    if (!wanted(line) || isCovered()) return
     const text = textOf(line)
     if (past) {
       waiting.push(text)

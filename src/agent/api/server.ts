@@ -79,15 +79,15 @@ async function answer(
   const client = clientOf(request, caller)
   // Do not count requests for `/v1/run` as activity, because every listing of the labs sends one to each lab.
   if (url.pathname !== '/v1/run') lab.presence.touch(client)
+  const cover = () => (caller === 'learner' ? lab.summary().covered : undefined)
+  if (['/v1/evidence', '/v1/map'].includes(url.pathname) && cover())
+    throw new HalabError('covered', 'the lab hides its evidence for now', { hint: cover() ?? '' })
   if (request.method === 'GET' && url.pathname === '/v1/evidence') {
-    const { covered } = lab.summary()
-    if (covered && caller === 'learner')
-      throw new HalabError('covered', 'the lab hides its evidence for now', { hint: covered })
     if (url.searchParams.has('follow')) {
       response.once('close', lab.presence.attach(client))
       if (client === 'pool' && lab.pool) response.once('close', lab.pool.keepAlive())
     }
-    await streamEvidence(lab.log, url.searchParams, response)
+    await streamEvidence(lab.log, url.searchParams, response, () => cover() !== undefined)
     return
   }
   const body = await readBody(request)
