@@ -375,7 +375,9 @@ function onRunEvent(run: RunSummary) {
 
 function onResults(results: Results) {
   const { tasks } = results
-  const passed = tasks.length > 0 && tasks.every(({ status }) => status === 'pass')
+  // A task can pass with only a part of its points. The server counts a lab only with all of them.
+  const passed =
+    tasks.length > 0 && tasks.every(({ status, points, max }) => status === 'pass' && points >= max)
   const { passedLabs } = labState()
   const news = passed && !passedLabs.includes(results.lab)
   update(news ? { results, passedLabs: [...passedLabs, results.lab] } : { results })
