@@ -26,6 +26,8 @@ export default defineConfig({
   devToolbar: { enabled: false },
   trailingSlash: 'always',
   build: { inlineStylesheets: 'never' },
+  // Vite would put small fonts into the style sheet, although most pages need none of their characters.
+  vite: { build: { assetsInlineLimit: (file) => (file.endsWith('.woff2') ? false : undefined) } },
   integrations: [
     starlight({
       title: 'halab',

@@ -53,13 +53,13 @@ test('the contents open over the lesson, and Escape closes them', async ({ page,
 
 test('search finds a lesson, and works again after a page change', async ({ page, halab }) => {
   await page.goto(await halab.link('/'))
-  for (const [term, title] of [
-    ['mirror Pod', 'Welcome'],
-    ['renew deadline', 'One acts, the others wait'],
+  for (const [term, path, title] of [
+    ['mirror Pod', '/start/welcome/', 'Welcome'],
+    ['serializable read', '/etcd/quorum/', 'Quorum'],
   ] as const) {
     await page.keyboard.press('Control+k')
     await page.getByRole('searchbox').fill(term)
-    await page.locator('.hits').getByRole('link', { name: title }).click()
+    await page.locator(`.hits a[href^="${path}"]`).click()
     await expect(page.getByRole('heading', { level: 1 })).toHaveText(title)
   }
   await page.keyboard.press('Control+k')

@@ -67,7 +67,8 @@ test('a lesson loads little code before its lab runs', async ({ page, halab }) =
     pending.push(
       (async () => {
         const response = await request.response()
-        if (response) sizes[type] += await gzipped(await response.body())
+        const bytes = response ? await gzipped(await response.body()) : 0
+        sizes[type] += bytes
       })(),
     )
   })
