@@ -107,7 +107,7 @@ export async function resolveToolchain(options: ResolveOptions = {}): Promise<re
   if (wanted.length > 0) await buildFromSource(wanted, why, acquisition)
   if (!(await hasFiles(all, places))) await fetchFiles(acquisition)
   await dropUnused(cache)
-  return results(need, all, places, origins)
+  return await results(need, all, places, origins)
 }
 
 /**
