@@ -2,6 +2,7 @@
 import { existsSync, readdirSync } from 'node:fs'
 import starlight from '@astrojs/starlight'
 import { defineConfig } from 'astro/config'
+import { chunkGroups } from './src/site/chunks.ts'
 import { foldedBlocks } from './src/site/folded-blocks.ts'
 import { modules } from './src/site/modules.ts'
 import { runButtons } from './src/site/run-buttons.ts'
@@ -26,8 +27,15 @@ export default defineConfig({
   devToolbar: { enabled: false },
   trailingSlash: 'always',
   build: { inlineStylesheets: 'never' },
-  // Vite would put small fonts into the style sheet, although most pages need none of their characters.
-  vite: { build: { assetsInlineLimit: (file) => (file.endsWith('.woff2') ? false : undefined) } },
+  vite: {
+    // Vite would put small fonts into the style sheet, although most pages need none of their characters.
+    build: { assetsInlineLimit: (file) => (file.endsWith('.woff2') ? false : undefined) },
+    environments: {
+      client: {
+        build: { rolldownOptions: { output: { codeSplitting: { groups: chunkGroups } } } },
+      },
+    },
+  },
   integrations: [
     starlight({
       title: 'halab',

@@ -68,6 +68,21 @@ test('a multiple-choice question and a number with a unit are judged', async ({ 
   await expect(field).toHaveValue('3,0')
 })
 
+test('a question says so if the code that checks numbers cannot be loaded', async ({
+  page,
+  halab,
+  complaints,
+}) => {
+  await page.route('**/_astro/numbers.*.js', (route) => route.abort())
+  await page.goto(await halab.link(LESSON))
+  const number = question(page, 'nobody-acts')
+  await number.getByRole('textbox').fill('3')
+  await answer(number).click()
+  await expect(verdict(number)).toContainText('Reload the page')
+  // Ignore the error that the browser has logged for the failed request.
+  complaints.splice(0)
+})
+
 test('items can be put in order by keyboard, and a screen reader announces the order', async ({
   page,
   halab,

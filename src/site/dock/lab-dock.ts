@@ -2,11 +2,6 @@
  * The dock beside the lesson. This element controls the dock's position and width, and whether the dock is open. The
  * contents are separate elements that follow the store. The router keeps the dock when the page changes.
  */
-import './lab-head.ts'
-import './lab-stage.ts'
-import '../tasks/lab-task.ts'
-import '../tasks/predict-first.ts'
-import '../tasks/run-blocks.ts'
 import { enterPage } from '../lab-state/actions.ts'
 import { draggable } from '../elements/draggable.ts'
 import { pageFacts } from '../lab-state/page.ts'
@@ -18,7 +13,7 @@ type DockView = 'open' | 'closed'
 /** The lesson's share of the window, in percent. */
 const LESSON_SHARE = { min: 25, max: 70, start: 36 }
 
-class LabDock extends HTMLElement {
+export class LabDock extends HTMLElement {
   #abort: AbortController | undefined
 
   connectedCallback() {
@@ -139,5 +134,3 @@ class LabDock extends HTMLElement {
     this.querySelector('.dock-edge')?.setAttribute('aria-valuenow', String(share))
   }
 }
-
-customElements.define('lab-dock', LabDock)

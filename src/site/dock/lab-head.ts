@@ -1,7 +1,5 @@
 /** The dock's first line: the lab's name, its state, and the actions on the whole lab. */
 import { duration } from '../../duration.ts'
-import { endLab, pauseLab, resetLab, resumeLab } from '../lab-state/actions.ts'
-import { confirmButton } from '../elements/confirm-button.ts'
 import { button, el, setAttributes, setText } from '../elements/dom.ts'
 import type { RunSummary } from '../../wire/lab.ts'
 import {
@@ -9,31 +7,18 @@ import {
   installationOf,
   isQueued,
   isStarting,
+  labState,
   subscribe,
 } from '../lab-state/store.ts'
 
-class LabHead extends HTMLElement {
+export class LabHead extends HTMLElement {
   #abort: AbortController | undefined
   readonly #dot = el('span', { class: 'state-dot', 'aria-hidden': 'true' })
   readonly #name = el('strong', { class: 'head-name', tabindex: '-1' })
   readonly #state = el('span', { class: 'head-state', role: 'status' })
-  readonly #pause = button('Pause', 'btn', () => void this.#togglePause())
-  readonly #reset = confirmButton({
-    label: 'Reset',
-    question: 'Back to the start state?',
-    yes: 'Reset lab',
-    className: 'btn',
-    action: resetLab,
-  })
-  readonly #end = confirmButton({
-    label: 'End lab',
-    question: 'This deletes the cluster. Your results are kept.',
-    yes: 'End lab',
-    className: 'btn danger',
-    action: () => endLab(),
-  })
+  readonly #actions = el('div', { class: 'head-actions' })
   readonly #places = el('span', { class: 'head-places' })
-  #paused = false
+  #renderActions: ((state: LabState) => void) | undefined
   #placed = false
 
   connectedCallback() {
@@ -44,13 +29,12 @@ class LabHead extends HTMLElement {
     )
     setAttributes(hide, { title: 'Hide the lab', 'aria-label': 'Hide the lab', 'data-hide': true })
     hide.append(el('span', { 'aria-hidden': 'true' }, '»'))
-    const actions = el('div', { class: 'head-actions' }, this.#pause, this.#reset, this.#end)
     this.replaceChildren(
       this.#dot,
       this.#name,
       this.#state,
       el('span', { class: 'grow' }),
-      actions,
+      this.#actions,
       this.#places,
       hide,
     )
@@ -63,15 +47,7 @@ class LabHead extends HTMLElement {
     const focused = this.contains(document.activeElement) ? document.activeElement : null
     setText(this.#name, run?.name ?? lab?.id ?? state.lab ?? 'Lab')
     setText(this.#state, stateWords(state))
-    const shown = run !== null && run.state !== 'failed' && !isGuest
-    const isWaking = run?.state === 'paused' && (run.paused?.by === 'pool' || state.woken !== null)
-    const settled =
-      run?.state === 'ready' || run?.state === 'usable' || (run?.state === 'paused' && !isWaking)
-    this.#paused = run?.state === 'paused'
-    setText(this.#pause, this.#paused ? 'Resume' : 'Pause')
-    this.#pause.hidden = !shown || !settled
-    this.#reset.hidden = !shown || !settled
-    this.#end.hidden = run === null || isGuest
+    this.#renderActions?.(state)
     this.#places.hidden = run === null || isGuest || state.elsewhere.includes(run.name)
     // The button that had the focus may be hidden now. In that case, move the focus to the lab's name.
     if (focused?.checkVisibility() === false) this.#name.focus()
@@ -82,17 +58,18 @@ class LabHead extends HTMLElement {
   }
 
   /**
-   * Loads the buttons that choose where the dock is shown. They are loaded on demand, so that a lesson loads without
-   * them.
+   * Loads the buttons that act on the lab, and those that choose where the dock is shown. They are loaded on demand, so
+   * that a lesson loads without them.
    */
   async #placeButtons() {
     this.#placed = true
-    const { dockPlaces } = await import('./dock-places.ts')
+    const [{ headActions }, { dockPlaces }] = await Promise.all([
+      import('./head-actions.ts'),
+      import('./dock-places.ts'),
+    ])
+    this.#renderActions = headActions(this.#actions)
+    this.#renderActions(labState())
     this.#places.replaceChildren(...dockPlaces())
-  }
-
-  async #togglePause() {
-    await (this.#paused ? resumeLab() : pauseLab())
   }
 }
 
@@ -158,5 +135,3 @@ function readyWords({ ms, pool }: RunSummary, map: LabState['map']): string {
 function inTime(ms: number | null, map: LabState['map']): string {
   return ms === null || (map !== null && map.epoch > 1) ? '' : ` in ${duration(ms)}`
 }
-
-customElements.define('lab-head', LabHead)

@@ -1,6 +1,7 @@
 /** The lower part of a running lab: tabs for tasks and terminals or, until the lab is usable, its boot steps. */
 import type { TerminalSummary } from '../../wire/agent-api.ts'
-import { attempt, closeTerminal } from '../lab-state/actions.ts'
+import { closeTerminal } from '../lab-state/actions.ts'
+import { attempt } from '../lab-state/attempt.ts'
 import { bootSteps, renderBootSteps } from './boot-steps.ts'
 import { chooseNode } from '../terminal/choose-node.ts'
 import { setAttributes, setText } from '../elements/dom.ts'

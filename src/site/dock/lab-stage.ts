@@ -4,6 +4,7 @@ import type { LabListing } from '../../wire/server-api.ts'
 import { startLab } from '../lab-state/actions.ts'
 import { button, el, setAttributes, setText, setWords } from '../elements/dom.ts'
 import { errorBlock } from '../elements/error-block.ts'
+import { engineChoice } from './engine-choice.ts'
 import { otherRun } from './other-run.ts'
 import { pageFacts } from '../lab-state/page.ts'
 import {
@@ -25,7 +26,7 @@ type Scene =
   | 'elsewhere'
   | 'live'
 
-class LabStage extends HTMLElement {
+export class LabStage extends HTMLElement {
   #abort: AbortController | undefined
   #shown = ''
   readonly #scene = el('div', { class: 'scene' })
@@ -240,12 +241,10 @@ function endedWords(why: string): HTMLElement {
   return words
 }
 
-/** Loads the choice of the lab's engine, which is a separate chunk. Null for labs that do not offer the choice. */
+/** The choice of the lab's engine. Null for labs that do not offer the choice. */
 function choiceOf(lab: LabListing): HTMLElement | null {
   if (!lab.engines.includes('kind') && lab.notOn?.kind === undefined) return null
-  const place = el('div')
-  void import('./engine-choice.ts').then(({ engineChoice }) => place.append(engineChoice(lab)))
-  return place
+  return engineChoice(lab)
 }
 
 /** Says that the reader has passed the lab, and when. Null if the reader has not passed all tasks of the lab yet. */
@@ -284,5 +283,3 @@ function taskPreview(
 ): HTMLElement {
   return el('ol', { class: 'start-tasks' }, ...tasks.map(({ title }) => el('li', {}, title)))
 }
-
-customElements.define('lab-stage', LabStage)

@@ -1,26 +1,19 @@
 /** The reader's actions on the lab. Each one sends a request to the server and writes the answer to the store. */
-import { type ErrorBody, errorBody, HalabError, isHalabError } from '../../errors.ts'
-import type {
-  AgentEvent,
-  FaultReceipt,
-  FaultRequest,
-  TerminalSummary,
-} from '../../wire/agent-api.ts'
-import type { Evidence, FaultName } from '../../wire/evidence.ts'
+import { type ErrorBody, HalabError, isHalabError } from '../../errors.ts'
+import type { FaultReceipt, FaultRequest, TerminalSummary } from '../../wire/agent-api.ts'
+import type { FaultName } from '../../wire/evidence.ts'
 import type { RunSummary } from '../../wire/lab.ts'
 import type { Hint, Results, TaskResult } from '../../wire/results.ts'
 import type { LabListing, Progress } from '../../wire/server-api.ts'
-import { get, getLines, post, put } from './api.ts'
+import { get, post, put } from './api.ts'
+import { attempt, tried } from './attempt.ts'
 import { backOffMs, waitOrWake } from './back-off.ts'
-import { followEvents } from './events.ts'
-import { Narrator } from './narrator.ts'
 import type { PageFacts } from './page.ts'
 import { requestLab } from './request-lab.ts'
 import { type LabState, type RunEnd, NO_RUN, engineOf, isStaff, labState, update } from './store.ts'
 import { openSession } from './session.ts'
 
 let following: AbortController | undefined
-let narrator = new Narrator()
 
 /** Aborted when the reader leaves the page. */
 let entering = new AbortController()
@@ -52,7 +45,7 @@ async function lookAround(page: PageFacts): Promise<'unreached' | 'done'> {
     update({ labs, isGuest: shown.length > 0 })
     const living = [...runs, ...shown].filter(({ state }) => state !== 'ended')
     // Skip this if the reader has opened another page in the meantime.
-    if (labState().lab === lab) placeRuns(living, page)
+    if (labState().lab === lab) await placeRuns(living, page)
     await reading
     if (lesson !== null)
       await put(`/progress/lessons/${encodeURIComponent(lesson)}`, { state: 'seen' })
@@ -79,13 +72,15 @@ async function shownRun(
 }
 
 /** Shows the run that belongs to the page, if there is one. Runs of other labs are only listed. */
-function placeRuns(living: readonly RunSummary[], { lab, run: wanted }: PageFacts) {
+async function placeRuns(living: readonly RunSummary[], { lab, run: wanted }: PageFacts) {
   update({ otherRuns: living.filter((run) => run.lab !== lab) })
   const shown = living.find(({ lab: its, name }) =>
     wanted === null ? its === lab : name === wanted,
   )
-  if (lab !== null || wanted !== null) follow(shown ?? null)
+  if (lab === null && wanted === null) return
+  const followed = follow(shown ?? null)
   if (shown?.paused?.by === 'idle' && !labState().isGuest) void wake(shown.paused.awayMs)
+  await followed
 }
 
 /** Adds a run to the list of runs that continue while another page is open. */
@@ -180,7 +175,7 @@ export async function startLab() {
     const run = known ?? (await requestLab({ lab, engine }))
     if (!run) return
     // The request may have taken long, so the reader may be on another lesson by now.
-    if (labState().lab === lab) follow(run)
+    if (labState().lab === lab) await follow(run)
     else setAside(run)
   })
   if (labState().starting === lab) update({ starting: null })
@@ -197,7 +192,7 @@ export async function endLab(name = labState().run?.name) {
       if (!isHalabError(error) || error.code !== 'unknown-run') throw error
     })
     const { run, otherRuns } = labState()
-    if (run?.name === name) follow(null)
+    if (run?.name === name) await follow(null)
     update({ otherRuns: otherRuns.filter((other) => other.name !== name) })
   })
 }
@@ -283,9 +278,10 @@ async function onRun(action: 'pause' | 'resume' | 'reset') {
 
 /**
  * Shows `run` from now on; null shows no run. `why` is a sentence that says why the last run has ended. It is empty if
- * the reader only moves to another page.
+ * the reader only moves to another page. The store changes at once. The promise resolves when the code that receives the
+ * run's events is loaded: it is a separate chunk, so that a lesson loads without it.
  */
-function follow(run: RunSummary | null, why = '', how: RunEnd = 'ended') {
+async function follow(run: RunSummary | null, why = '', how: RunEnd = 'ended') {
   const before = labState().run
   if (run !== null && run.name === before?.name) return
   if (run === null && before) {
@@ -296,114 +292,10 @@ function follow(run: RunSummary | null, why = '', how: RunEnd = 'ended') {
   }
   following?.abort()
   following = undefined
-  narrator = new Narrator()
   update({ ...NO_RUN, run })
   if (run === null) return
-  void import('./kept-hints.ts')
   following = new AbortController()
   const { signal } = following
-  const listener = {
-    event: onEvent,
-    connection: (connection: 'open' | 'retrying') => {
-      update({ connection })
-      if (connection !== 'open') return
-      // The server accepts this connection only from a browser that has a session. So if this page knew of no session,
-      // another page has opened one in the meantime.
-      if (labState().session === 'none') update({ session: 'open' })
-      void catchUp(signal)
-    },
-    // Browsers do not say why a connection was refused. If the session has expired, this request reports it.
-    refused: () => void tried(() => get('/session')),
-    crowded: (message: string) => update({ error: { code: 'too-many-sockets', message } }),
-    gone: (how: RunEnd) =>
-      follow(null, how === 'ended' ? 'The lab has stopped. Start it again.' : '', how),
-  }
-  void followEvents(run.name, listener, signal)
-}
-
-/** Loads the list of terminals and the boot stages so far: a page that connects late has missed their events. */
-async function catchUp(signal: AbortSignal) {
-  await attempt(async () => {
-    const [terminals, log] = await Promise.all([
-      get<TerminalSummary[]>(`${runPath()}/terminals`),
-      getLines<Evidence>(`${runPath()}/evidence?kind=lab`),
-    ])
-    if (signal.aborted) return
-    // The log of a lab that was reset also contains the stages of earlier boots.
-    const begun = log.findLastIndex((line) => line.kind === 'lab' && line.state === 'resetting')
-    const reset = log[begun]
-    const steps = log
-      .slice(begun + 1)
-      .flatMap((line) =>
-        line.kind === 'lab' && line.stage ? { stage: line.stage, ms: line.ms } : [],
-      )
-    // Keep the stages that have arrived as events while the log was loading.
-    const told = new Set(steps.map(({ stage }) => stage))
-    const newer = labState().steps.filter(({ stage }) => !told.has(stage))
-    update({ terminals, steps: [...steps, ...newer], bootFrom: reset?.ms ?? 0 })
-  })
-}
-
-function onEvent(event: AgentEvent) {
-  if (event.type === 'run') return onRunEvent(event.run)
-  if (event.type === 'map') {
-    narrator.know(event.map)
-    return update({ map: event.map, mapAt: performance.now() })
-  }
-  if (event.type === 'results') return onResults(event.results)
-  if (event.type === 'terminals') return update({ terminals: event.terminals })
-  const { line } = event
-  if (line.kind === 'lab' && line.state === 'resetting') update({ bootFrom: line.ms })
-  if (line.kind === 'lab' && line.stage) {
-    const steps = labState().steps.filter(({ stage }) => stage !== line.stage)
-    update({ steps: [...steps, { stage: line.stage, ms: line.ms }] })
-  }
-  const news = narrator.tell(line)
-  if (news !== null && !labState().run?.covered) update({ news })
-}
-
-function onRunEvent(run: RunSummary) {
-  if (run.state === 'ended')
-    return follow(null, 'The lab was ended on another page, or with `halab down`.')
-  const { run: before, woken } = labState()
-  const reset = run.state === 'resetting' && before?.state !== 'resetting'
-  // If a lab was ready and is not ready any more, the learner has acted. So the note on the earlier automatic pause is
-  // removed.
-  const kept = before?.state === 'ready' && run.state !== 'ready' ? null : woken
-  update({ run, woken: kept, ...(reset && { steps: [], results: null }) })
-}
-
-function onResults(results: Results) {
-  const { tasks } = results
-  // A task can pass with only a part of its points. The server counts a lab only with all of them.
-  const passed =
-    tasks.length > 0 && tasks.every(({ status, points, max }) => status === 'pass' && points >= max)
-  const { passedLabs } = labState()
-  const news = passed && !passedLabs.includes(results.lab)
-  update(news ? { results, passedLabs: [...passedLabs, results.lab] } : { results })
-}
-
-/** Runs an action. An error is shown in the dock and not thrown. */
-export async function attempt(action: () => Promise<unknown>) {
-  update({ error: null })
-  const error = await tried(action)
-  if (error) update({ error })
-}
-
-/**
- * Runs an action, and resolves with its error or null. An expired session is not returned but written to the store,
- * because it affects the whole page.
- */
-export async function tried(action: () => Promise<unknown>): Promise<ErrorBody | null> {
-  try {
-    await action()
-    return null
-  } catch (error) {
-    // Ignore this error. It means that the lab has just ended, which the lab's events report with a more helpful
-    // message.
-    if (isHalabError(error) && error.code === 'unknown-run') return null
-    if (!isHalabError(error) || error.code !== 'no-session') return errorBody(error)
-    update({ session: 'none' })
-    return null
-  }
+  const { followRun } = await import('./follow-run.ts')
+  followRun(run.name, (why, how) => void follow(null, why, how), signal)
 }

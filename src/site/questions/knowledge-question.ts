@@ -3,25 +3,27 @@
  */
 import { coded, el, setAttributes, setText } from '../elements/dom.ts'
 import { keptAnswer, keepAnswer } from './kept-answers.ts'
-import { type Judgement, type Question, judge } from './question.ts'
+import { type Judgement, type Question, judge, loadNumbers } from './question.ts'
 import { moveItem, orderKeys } from './ordering.ts'
 import { presentText } from './stored-option.ts'
 
-class KnowledgeQuestion extends HTMLElement {
+export class KnowledgeQuestion extends HTMLElement {
   #abort: AbortController | undefined
 
   connectedCallback() {
     if (this.#abort) return
     this.#abort = new AbortController()
     const { signal } = this.#abort
-    this.querySelector('form')?.addEventListener('submit', (event) => this.#answer(event), {
+    this.querySelector('form')?.addEventListener('submit', (event) => void this.#answer(event), {
       signal,
     })
     this.addEventListener('input', () => this.#open(), { signal })
     this.addEventListener('click', (event) => this.#onClick(event), { signal })
     this.addEventListener('keydown', (event) => this.#onKey(event), { signal })
+    if (this.#asked.kind === 'number')
+      this.addEventListener('focusin', () => void loadNumbers(), { signal, once: true })
     this.#ends()
-    keptAnswer(this.#id, (given) => this.#restore(given), signal)
+    keptAnswer(this.#id, (given) => void this.#restore(given), signal)
   }
 
   disconnectedCallback() {
@@ -50,10 +52,16 @@ class KnowledgeQuestion extends HTMLElement {
     return inputs.filter(({ checked }) => checked).map(({ value }) => value)
   }
 
-  #answer(event: Event) {
+  /** Whether the reader still sees this answer. It may have changed while the code that reads numbers was loading. */
+  #shows(given: readonly string[]): boolean {
+    return this.isConnected && this.#given.join('\0') === given.join('\0')
+  }
+
+  async #answer(event: Event) {
     event.preventDefault()
     const given = this.#given
-    const judgement = judge(this.#asked, given)
+    const judgement = await judge(this.#asked, given)
+    if (!this.#shows(given)) return
     this.#show(judgement)
     if (judgement.state === 'incomplete') this.querySelector('input')?.focus()
     else keepAnswer(this.#id, { given, right: judgement.state === 'right' })
@@ -80,11 +88,11 @@ class KnowledgeQuestion extends HTMLElement {
       input.removeAttribute('aria-invalid')
   }
 
-  #restore(stored: readonly string[]) {
+  async #restore(stored: readonly string[]) {
     const given = stored.map((option) => presentText(this, option))
     const { kind } = this.#asked
     // The verdict on this answer is shown already. If it were written again, screen readers would read it again.
-    if (this.dataset.state !== undefined && this.#given.join('\0') === given.join('\0')) return
+    if (this.dataset.state !== undefined && this.#shows(given)) return
     for (const input of this.querySelectorAll('input')) {
       if (kind === 'number') input.value = given[0] ?? ''
       else input.checked = given.includes(input.value)
@@ -94,8 +102,9 @@ class KnowledgeQuestion extends HTMLElement {
       if (row) this.#list?.append(row)
     }
     this.#ends()
-    const judgement = judge(this.#asked, given)
-    if (judgement.state !== 'incomplete') this.#show(judgement)
+    const shown = this.#given
+    const judgement = await judge(this.#asked, given)
+    if (judgement.state !== 'incomplete' && this.#shows(shown)) this.#show(judgement)
   }
 
   #onClick({ target }: Event) {
@@ -150,5 +159,3 @@ class KnowledgeQuestion extends HTMLElement {
     })
   }
 }
-
-customElements.define('knowledge-question', KnowledgeQuestion)

@@ -28,9 +28,10 @@ test.each<[Question, readonly string[], string, string]>([
   [{ kind: 'number', answer: 3, unit: 'Pods' }, ['3 Pods'], 'right', 'Right.'],
   [ordering, ['x', 'z', 'y'], 'wrong', '1 of 3'],
   [ordering, ['x', 'y', 'z'], 'right', 'Right.'],
-])('%o answered with %o is %s', (question, given, state, words) => {
-  expect(judge(question, given)).toMatchObject({ state })
-  expect(judge(question, given).message).toContain(words)
+])('%o answered with %o is %s', async (question, given, state, words) => {
+  const judgement = await judge(question, given)
+  expect(judgement).toMatchObject({ state })
+  expect(judgement.message).toContain(words)
 })
 
 describe('the displayed order', () => {

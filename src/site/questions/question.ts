@@ -1,9 +1,8 @@
 /**
- * A knowledge question in a lesson's text: the possible answers, and whether a given one is right. All functions are
- * pure, so the page, the build and the tests can use them. The right answers are part of the page, because these
- * questions are not graded.
+ * A knowledge question in a lesson's text: the possible answers, and whether a given one is right. No function needs
+ * a browser, so the page, the build and the tests can use them. The right answers are part of the page, because
+ * these questions are not graded.
  */
-import { numberOf, readAny } from '../../grading/answers/numbers.ts'
 
 export type Question =
   | {
@@ -42,7 +41,7 @@ export type Judgement =
  * Judges an answer. `given` contains the chosen options, or the typed number as its only entry, or the items in the
  * order that the reader chose.
  */
-export function judge(question: Question, given: readonly string[]): Judgement {
+export async function judge(question: Question, given: readonly string[]): Promise<Judgement> {
   switch (question.kind) {
     case 'single':
       if (given.length === 0) return incomplete('Choose one first.')
@@ -67,11 +66,20 @@ function judgeMultiple(answer: readonly string[], given: readonly string[]): Jud
   return told(found === answer.length && wrong === 0, 'Right.', words)
 }
 
-function judgeNumber(
+/** Loads the code that reads numbers, which a page needs only when one is typed. Null if it cannot be loaded. */
+export function loadNumbers() {
+  return import('../../grading/answers/numbers.ts').catch(() => null)
+}
+
+async function judgeNumber(
   { answer, tolerance = 0, unit }: Extract<Question, { kind: 'number' }>,
   given: string,
-): Judgement {
+): Promise<Judgement> {
   if (given.trim() === '') return incomplete('Type a number first.')
+  const numbers = await loadNumbers()
+  if (!numbers)
+    return incomplete('The page could not load the code that checks numbers. Reload the page.')
+  const { numberOf, readAny } = numbers
   const read = (unit ? numberOf(unit === 's' ? 'seconds' : unit) : readAny)(given)
   if (!('said' in read)) return incomplete(read.why)
   const value = read.said

@@ -4,13 +4,16 @@
  */
 import { errorBody } from '../../errors.ts'
 import type { SeatState } from '../../wire/class-api.ts'
+import css from '../styles/seat.css?inline'
+import { adoptStyles } from '../elements/adopt-styles.ts'
 import { button, el, setAttributes, setText } from '../elements/dom.ts'
 import { errorBlock } from '../elements/error-block.ts'
 import { followState } from '../lab-state/follow-state.ts'
 import { askForHelp } from './ask-for-help.ts'
 import { notices } from './notices.ts'
 import { timeLeft } from './time-left.ts'
-import '../styles/seat.css'
+
+adoptStyles(css)
 
 const CLOCK_MS = 10_000
 

@@ -2,7 +2,7 @@
 import { subscribe } from '../lab-state/store.ts'
 import { TaskCard } from './task-card.ts'
 
-class LabTask extends HTMLElement {
+export class LabTask extends HTMLElement {
   #abort: AbortController | undefined
 
   connectedCallback() {
@@ -20,5 +20,3 @@ class LabTask extends HTMLElement {
     this.#abort?.abort()
   }
 }
-
-customElements.define('lab-task', LabTask)

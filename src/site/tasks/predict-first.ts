@@ -7,7 +7,7 @@ import { readSetting, writeSetting } from '../lab-state/settings.ts'
 import { labState, subscribe } from '../lab-state/store.ts'
 import { presentText } from '../questions/stored-option.ts'
 
-class PredictFirst extends HTMLElement {
+export class PredictFirst extends HTMLElement {
   #abort: AbortController | undefined
   /** The answer opens by itself only once, so that the reader can close it again. */
   #opened = false
@@ -63,5 +63,3 @@ class PredictFirst extends HTMLElement {
     else setText(words, `Your prediction was ${answer === choice ? 'right' : 'not right'}.`)
   }
 }
-
-customElements.define('predict-first', PredictFirst)

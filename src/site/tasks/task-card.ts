@@ -3,7 +3,6 @@ import type { ErrorBody } from '../../errors.ts'
 import type { TaskSummary } from '../../wire/lab.ts'
 import type { TaskResult } from '../../wire/results.ts'
 import { answerTask, checkTask, takeHint } from '../lab-state/actions.ts'
-import { answerForm } from './answer-form.ts'
 import { showEvidence } from '../timeline/show-evidence.ts'
 import { button, el, setAttributes, setText, setWords, svg } from '../elements/dom.ts'
 import { type LabState, type TakenHint, labState } from '../lab-state/store.ts'
@@ -50,10 +49,10 @@ export class TaskCard {
   )
   #evidence: readonly number[] = []
   /**
-   * The form for an answer. It is created once the labs are loaded, because they say whether the task asks for an
-   * answer, and in which form.
+   * The form for an answer. Its code is loaded once a lab is running, so that a lesson loads without it.
    */
   #answer: HTMLElement | undefined
+  #answerRequested = false
 
   /** `prose` is the lesson's text about the task. It is shown between the task's title and its verdict. */
   constructor(id: string, title: string, heading: 'h3' | 'h4', prose: readonly Node[] = []) {
@@ -98,7 +97,8 @@ export class TaskCard {
     this.#rests.hidden = this.#evidence.length === 0
     const open = live && status !== 'pass'
     this.#check.hidden = !open || summary?.kind === 'question'
-    if (summary?.kind === 'question') this.#answer ??= this.#makeAnswer(summary)
+    if (run !== null && summary?.kind === 'question' && !this.#answerRequested)
+      void this.#addAnswer(summary)
     if (this.#answer) this.#answer.hidden = !open
     if (!open) setText(this.#problem, '')
     this.#renderHints(hints[this.#id] ?? [], open ? result.code : null)
@@ -108,13 +108,16 @@ export class TaskCard {
     if (focused?.checkVisibility() === false) this.element.focus()
   }
 
-  #makeAnswer(task: TaskSummary): HTMLElement {
+  async #addAnswer(task: TaskSummary) {
+    this.#answerRequested = true
+    const { answerForm } = await import('./answer-form.ts')
     const { element } = answerForm(task, async (value) => {
       const error = await this.#tell(answerTask(this.#id, value), 'verdict')
       return error && problemWords(error)
     })
     this.#hints.before(element)
-    return element
+    this.#answer = element
+    this.update(labState())
   }
 
   async #try(action: Promise<ErrorBody | null>, asked: 'hint' | 'verdict') {

@@ -1,0 +1,35 @@
+/** The buttons in the dock's first line that act on the whole lab. Loaded once a lab is running. */
+import { endLab, pauseLab, resetLab, resumeLab } from '../lab-state/actions.ts'
+import { confirmButton } from '../elements/confirm-button.ts'
+import { button, setText } from '../elements/dom.ts'
+import { type LabState, labState } from '../lab-state/store.ts'
+
+/** Adds the buttons to `parent`. Returns a function that shows those that fit the lab's state. */
+export function headActions(parent: HTMLElement): (state: LabState) => void {
+  const pause = button('Pause', 'btn', () => {
+    void (labState().run?.state === 'paused' ? resumeLab() : pauseLab())
+  })
+  const reset = confirmButton({
+    label: 'Reset',
+    question: 'Back to the start state?',
+    yes: 'Reset lab',
+    className: 'btn',
+    action: resetLab,
+  })
+  const end = confirmButton({
+    label: 'End lab',
+    question: 'This deletes the cluster. Your results are kept.',
+    yes: 'End lab',
+    className: 'btn danger',
+    action: () => endLab(),
+  })
+  parent.append(pause, reset, end)
+  return ({ run, isGuest, woken }) => {
+    const isWaking = run?.state === 'paused' && (run.paused?.by === 'pool' || woken !== null)
+    const settled =
+      run?.state === 'ready' || run?.state === 'usable' || (run?.state === 'paused' && !isWaking)
+    setText(pause, run?.state === 'paused' ? 'Resume' : 'Pause')
+    pause.hidden = reset.hidden = isGuest || !settled
+    end.hidden = run === null || isGuest
+  }
+}
