@@ -97,10 +97,10 @@ describe('the diagnosis', () => {
   })
 
   it.each([
-    [[RIGHT], { status: 'pass', points: 2 }],
-    [['the scheduler', RIGHT], { status: 'pass', points: 2 }],
-    [['cp-1 etcd a', 'cp-2 etcd a', RIGHT], { status: 'pass', points: 1 }],
-    [['cp-1 etcd a', 'cp-1 etcd a', 'cp-1 etcd a', RIGHT], { status: 'pass', points: 1 }],
+    [[RIGHT], { status: 'pass' }],
+    [['the scheduler', RIGHT], { status: 'pass' }],
+    [['cp-1 etcd a', 'cp-2 etcd a', RIGHT], { status: 'pass' }],
+    [['cp-1 etcd a', 'cp-1 etcd a', 'cp-1 etcd a', RIGHT], { status: 'pass' }],
     [['cp-1 etcd a', 'cp-2 etcd a', 'cp-3 etcd a', RIGHT], { code: 'no-tries-left' }],
   ])('counts the tries in %j', async (answers, verdict) => {
     expect(await grading(crashed())('what-1', ...answers)).toMatchObject(verdict)
@@ -181,6 +181,6 @@ describe('the cost', () => {
     const grade = grading(restarted(log))
     await grade('repair-1')
     expect(await grade('cost-1')).toMatchObject({ code: 'answered-too-early' })
-    expect(await grade('cost-1', 'scheduling')).toMatchObject({ status: 'pass', points: 2 })
+    expect(await grade('cost-1', 'scheduling')).toMatchObject({ status: 'pass' })
   })
 })

@@ -1,5 +1,4 @@
 /** Questions with a limited number of tries, so that guessing through all answers earns nothing. */
-import { FIRST_TRY_POINTS, LATER_TRY_POINTS } from '../../labs/drills/limits.ts'
 import {
   type GraderContext,
   type Reader,
@@ -8,6 +7,7 @@ import {
   agreed,
   fail,
   judgeAnswer,
+  understoodAnswers,
 } from '../../src/grading/index.ts'
 
 export interface LimitedQuestion<T> {
@@ -37,9 +37,7 @@ export function withTries<T>(
       )
     }
     const verdict = judge(last)
-    if (verdict.status === 'pass') {
-      return { ...verdict, points: used === 0 ? FIRST_TRY_POINTS : LATER_TRY_POINTS }
-    }
+    if (verdict.status === 'pass') return verdict
     const left = tries - used
     const message = `${verdict.message} You have ${left} ${agreed(left, 'try', 'tries')} left.`
     return { ...verdict, message }
@@ -48,15 +46,14 @@ export function withTries<T>(
 
 /** How many different wrong answers were given before the first right one. */
 function wrongTries<T>(
-  { history }: GraderContext,
+  context: GraderContext,
   { task, sinceMs, read, judge }: LimitedQuestion<T>,
 ): number {
   const wrong = new Set<string>()
-  for (const { value, ms } of history.answers(task)) {
-    const reading = read(value)
-    if (ms < sinceMs || !('said' in reading)) continue
-    if (judge({ said: reading.said, ms }).status === 'pass') break
-    wrong.add(JSON.stringify(reading.said))
+  for (const answer of understoodAnswers(context, task, read)) {
+    if (answer.ms < sinceMs) continue
+    if (judge(answer).status === 'pass') break
+    wrong.add(JSON.stringify(answer.said))
   }
   return wrong.size
 }

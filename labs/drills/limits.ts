@@ -8,9 +8,8 @@ export const STABLE_MS = 3_000
 /** How many answers count: a diagnosis has three parts, while a cost has only a few likely answers. */
 export const DIAGNOSIS_TRIES = 3
 export const COST_TRIES = 2
-/** Points for a question that is answered correctly at the first try, and at a later one. */
-export const FIRST_TRY_POINTS = 2
-export const LATER_TRY_POINTS = 1
+/** Points for a right answer. A later try earns as many, because a lab is passed only with all its points. */
+export const ANSWER_POINTS = 2
 
 /** Work counts as interrupted if it stopped for this long in total. */
 export const INTERRUPTED_MS = 2_000

@@ -1,7 +1,7 @@
 /** The three tasks of a drill. Their hints fit every failure, so that they do not give this one away. */
 import type { TaskSpec } from '../../src/grading/index.ts'
 import { BACKUP, PARTS } from './failures.ts'
-import { FIRST_TRY_POINTS } from './limits.ts'
+import { ANSWER_POINTS } from './limits.ts'
 
 const START = ['Run lab start. The drills come one after another, and each must be repaired first.']
 const FIND_PART = [
@@ -29,7 +29,7 @@ export function tasksOfDrill(number: number): TaskSpec[] {
     {
       id: `what-${number}`,
       title: `Drill ${number}: what failed, on which node, and why?`,
-      points: FIRST_TRY_POINTS,
+      points: ANSWER_POINTS,
       kind: 'question',
       hints: {
         'not-started': START,
@@ -68,7 +68,7 @@ export function tasksOfDrill(number: number): TaskSpec[] {
     {
       id: `cost-${number}`,
       title: `Drill ${number}: which work stopped for 2 s or more?`,
-      points: FIRST_TRY_POINTS,
+      points: ANSWER_POINTS,
       kind: 'question',
       hints: {
         'not-started': START,

@@ -48,6 +48,18 @@ export function judgeLongAnswer<T>(
   return judgeLast(context, task, read, judge, () => '')
 }
 
+/** All answers to a question that `read` understands, the oldest first. */
+export function understoodAnswers<T>(
+  { history }: GraderContext,
+  task: string,
+  read: Reader<T>,
+): readonly Said<T>[] {
+  return history.answers(task).flatMap(({ value, ms }) => {
+    const reading = understand(value, read)
+    return 'said' in reading ? [{ said: reading.said, ms }] : []
+  })
+}
+
 async function judgeLast<T>(
   context: GraderContext,
   task: string,
