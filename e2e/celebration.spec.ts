@@ -32,6 +32,8 @@ async function passLast(page: Page, link: string) {
     }),
   )
   await expect(done(page).getByRole('link')).toBeHidden()
+  // The first terminal comes to the front when it opens, so wait for it.
+  await expect(page.locator('.xterm')).toBeVisible()
   await page.getByRole('tab', { name: /^Tasks/ }).click()
   const card = page.getByRole('tabpanel', { name: /^Tasks/ }).locator('article')
   await card.getByRole('radio', { name: 'cp-1' }).check()

@@ -55,6 +55,7 @@ test('a block runs once, in the window that controls the lab', async ({ page, ha
 
 test('a button in either window brings the lab back to its lesson', async ({ page, halab }) => {
   await openFakeLab(page, await halab.link('/start/welcome/'), { topology })
+  await prompted(page)
   for (const where of ['lesson', 'window'] as const) {
     const own = await openWindow(page)
     const closed = own.waitForEvent('close')

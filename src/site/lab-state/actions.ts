@@ -15,6 +15,9 @@ import { openSession } from './session.ts'
 
 let following: AbortController | undefined
 
+/** Loads the code that receives a run's events. It is a separate chunk, so that a lesson loads without it. */
+const loadFollower = () => import('./follow-run.ts')
+
 /** Aborted when the reader leaves the page. */
 let entering = new AbortController()
 
@@ -42,8 +45,10 @@ async function lookAround(page: PageFacts): Promise<'unreached' | 'done'> {
     reading.catch(() => undefined)
     const [labs, runs] = await Promise.all([get<LabListing[]>('/labs'), get<RunSummary[]>('/runs')])
     const shown = await shownRun(page, runs)
-    update({ labs, isGuest: shown.length > 0 })
     const living = [...runs, ...shown].filter(({ state }) => state !== 'ended')
+    // Load this before the lab is shown, so that its events are on their way while its map and terminals load.
+    if (living.length > 0) await loadFollower()
+    update({ labs, isGuest: shown.length > 0 })
     // Skip this if the reader has opened another page in the meantime.
     if (labState().lab === lab) await placeRuns(living, page)
     await reading
@@ -171,6 +176,8 @@ export async function startLab() {
   await attempt(async () => {
     // If the lab was already started on another page, show that run.
     const runs = await get<RunSummary[]>('/runs')
+    // Load this while the lab is requested. If that fails, `follow` reports it.
+    loadFollower().catch(() => undefined)
     const known = runs.find((each) => each.lab === lab && each.state !== 'ended')
     const run = known ?? (await requestLab({ lab, engine }))
     if (!run) return
@@ -278,8 +285,8 @@ async function onRun(action: 'pause' | 'resume' | 'reset') {
 
 /**
  * Shows `run` from now on; null shows no run. `why` is a sentence that says why the last run has ended. It is empty if
- * the reader only moves to another page. The store changes at once. The promise resolves when the code that receives the
- * run's events is loaded: it is a separate chunk, so that a lesson loads without it.
+ * the reader only moves to another page. The store changes at once. The promise resolves when the page has asked for the
+ * run's events.
  */
 async function follow(run: RunSummary | null, why = '', how: RunEnd = 'ended') {
   const before = labState().run
@@ -296,6 +303,6 @@ async function follow(run: RunSummary | null, why = '', how: RunEnd = 'ended') {
   if (run === null) return
   following = new AbortController()
   const { signal } = following
-  const { followRun } = await import('./follow-run.ts')
+  const { followRun } = await loadFollower()
   followRun(run.name, (why, how) => void follow(null, why, how), signal)
 }
