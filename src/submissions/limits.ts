@@ -22,7 +22,7 @@ export const GRADE_LIMITS = {
   messageChars: 4000,
   /** A lab has a handful of questions, and an answer has at most 1000 characters. */
   answersChars: 16_384,
-  /** Default of `--timeout`. The author gate gives a solution 240 s. */
+  /** Default of `--timeout`. Most solutions of the course take less than two minutes. */
   scriptMs: 300_000,
   /** The longest time that an agent allows a command. */
   scriptMaxMs: 3_600_000,
