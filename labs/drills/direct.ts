@@ -6,10 +6,12 @@ import {
   type Cause,
   type Failure,
   PROGRAMS,
+  type Part,
   WORKERS,
   drawFailures,
 } from './failures.ts'
 import { notWorking } from './health.ts'
+import { MANIFEST_NOTICED_SECONDS } from './limits.ts'
 
 /** Topic of the note that says when a drill began, and on which node. */
 export const DRILL_BEGAN = 'drill'
@@ -74,13 +76,26 @@ function victim(director: Director, { part }: Failure): string {
 
 /** Damages the file, and then ends the program, which cannot start again. A worker restarts as a whole. */
 async function damage(director: Director, node: string, { part, cause }: Failure): Promise<void> {
-  const crash = `pkill -KILL -x ${PROGRAMS[part].slice(0, PROCESS_NAME_CHARS)} || true`
-  const lines = [...damageOf(cause), ...(part === 'worker' ? [] : [crash])]
+  const lines = part === 'worker' ? damageOf(cause) : withCrash(part, damageOf(cause))
   // The script is not on the command line, because the evidence shows that.
   await director.exec(node, ['sh', '-e'], { input: lines.join('\n') })
   if (part !== 'worker') return
   await director.fault({ fault: 'power-off', target: node })
   await director.fault({ fault: 'power-on', target: node })
+}
+
+/**
+ * Adds the crash of the part's program to a script. A leader is killed at once, so that it cannot release its lease. A
+ * server is killed only after the kubelet has had time to read the changed manifest. Otherwise the kubelet would start
+ * it again from the old manifest, and that process could take 30 s to stop.
+ */
+function withCrash(part: Part, script: readonly string[]): string[] {
+  return [
+    `pids=$(pgrep -x ${PROGRAMS[part].slice(0, PROCESS_NAME_CHARS)}) || true`,
+    ...script,
+    ...(part === 'api-server' || part === 'etcd' ? [`sleep ${MANIFEST_NOTICED_SECONDS}`] : []),
+    'kill -KILL $pids || true',
+  ]
 }
 
 function damageOf({ file, misspelt }: Cause): string[] {

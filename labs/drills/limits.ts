@@ -4,6 +4,8 @@
 export const RECENT_MS = 3_000
 /** How long the whole cluster must work without a break before a drill is over. */
 export const STABLE_MS = 3_000
+/** The kubelet notices a changed manifest after 50 ms, and a removed one after 300 ms. This leaves some reserve. */
+export const MANIFEST_NOTICED_SECONDS = 1
 
 /** How many answers count: a diagnosis has three parts, while a cost has only a few likely answers. */
 export const DIAGNOSIS_TRIES = 3

@@ -64,6 +64,7 @@ cost() { # prints the work that has stopped for 2 s or more since the last drill
 
 for drill in 1 2 3 4 5 6; do
   until lab start; do sleep 1; done
+  while { lab check "what-$drill" --json || true; } | jq -e '.tasks[0].code == "not-started"' >/dev/null; do sleep 0.5; done
   until read -r node program < <(suspect) && found=$(culprit "$node" "$program"); do sleep 0.5; done
   lab answer "what-$drill" "$node" "$program" "$found"
   restore "$node" "$program" "$found"
