@@ -122,7 +122,8 @@ export async function downloadVerified(
   )
 }
 
-async function download(url: string, part: string, options: DownloadOptions): Promise<void> {
+/** Downloads `url` to `part`. The caller has to verify the content. Throws `download-unreachable`, `disk-full`. */
+export async function download(url: string, part: string, options: DownloadOptions): Promise<void> {
   let empty = 0
   for (let attempt = 1; ; attempt++) {
     const before = await sizeOf(part)

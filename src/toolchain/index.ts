@@ -14,6 +14,7 @@ export { resolveToolchain, type Binary, type ResolveOptions } from './resolve.ts
 export { NO_ROOT_IDS, rootLabIds } from './root-ids.ts'
 export { note, progressPrinter, runStep, type OnProgress, type Progress } from './progress.ts'
 export { missingSets, resolveSets, SET_NAMES, setFolders, type SetFolders } from './sets.ts'
+export { resolveSourceFolder } from './source-folder.ts'
 export { ensureSystemPackages } from './install-packages.ts'
 export type { PackageUse } from './system-packages.ts'
 export type { BinaryName } from './versions.ts'
