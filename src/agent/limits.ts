@@ -94,6 +94,8 @@ export const LIMITS = {
    */
   applyTimeoutMs: 60_000,
   applyRetryMs: 200,
+  /** Time limit for a node to pull one image of an addon over a slow connection, while other nodes do the same. */
+  pullTimeoutMs: 15 * 60_000,
   /** Time limit for Linkerd's CLI. It renders its manifests in a tenth of a second, without network access. */
   linkerdCliMs: 20_000,
   /**

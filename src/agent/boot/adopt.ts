@@ -41,6 +41,7 @@ export async function adoptCluster(
     services: new Map<string, never>(),
     complete: Promise.resolve(),
     brings: ['kube-proxy', 'dns'] as const,
+    pullsImages: true as const,
     [Symbol.asyncDispose]: () => cluster[Symbol.asyncDispose](),
   }
   await makeRecorderNamespace(booted, signal)

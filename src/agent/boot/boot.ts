@@ -56,6 +56,8 @@ export interface BootedCluster extends AsyncDisposable {
   readonly complete: Promise<void>
   /** Addons that the cluster already includes. */
   readonly brings?: readonly Addon[]
+  /** Set if the kubelets run real containers, whose images they have to pull. */
+  readonly pullsImages?: true
 }
 
 /**

@@ -3,27 +3,21 @@
  * https://github.com/linkerd/linkerd2/tree/version-2.20/charts/linkerd-control-plane
  *
  * They are written in TypeScript and not as YAML templates, because the injector needs the same definition of the
- * proxy, and `linkerd-config` needs the same settings.
+ * proxy, and `linkerd-config` needs the same settings. Linkerd's real programs need more: see released.ts.
  */
-import type { LinkerdCertificates } from './certificates.ts'
 import { destinationObjects } from './destination.ts'
 import { heartbeatObjects } from './heartbeat.ts'
 import { identityObjects } from './identity.ts'
 import { injectorObjects } from './injector.ts'
-import { ADMISSION_WEBHOOKS, CONTROL_PLANE_NS, INJECT, metadataOf } from './names.ts'
-import type { Manifest } from './objects.ts'
-import { LINKERD_NAMESPACE, linkerdValues, type LinkerdValues } from './values.ts'
+import { metadataOf } from './names.ts'
+import { namespace, type LinkerdOptions, type Manifest } from './objects.ts'
+import { linkerdValues, type LinkerdValues } from './values.ts'
 
 export { linkerdCertificates } from './certificates.ts'
 export { INJECT } from './names.ts'
 export { PROXY_CONTAINER } from './proxy.ts'
-export { LINKERD_NAMESPACE, linkerdValues, type LinkerdValues } from './values.ts'
-
-interface LinkerdOptions {
-  /** True for the objects that `linkerd install --ha` creates. */
-  readonly ha: boolean
-  readonly certificates: LinkerdCertificates
-}
+export { releasedObjects, type RenderChart } from './released.ts'
+export { LINKERD_NAMESPACE, LINKERD_VERSION, linkerdValues, type LinkerdValues } from './values.ts'
 
 export function linkerdObjects({ ha, certificates }: LinkerdOptions): Manifest[] {
   const values = linkerdValues({ ha })
@@ -35,23 +29,6 @@ export function linkerdObjects({ ha, certificates }: LinkerdOptions): Manifest[]
     ...injectorObjects(values, certificates),
     ...heartbeatObjects(values),
   ]
-}
-
-function namespace(): Manifest {
-  return {
-    apiVersion: 'v1',
-    kind: 'Namespace',
-    metadata: {
-      name: LINKERD_NAMESPACE,
-      annotations: { [INJECT]: 'disabled' },
-      labels: {
-        'linkerd.io/is-control-plane': 'true',
-        [ADMISSION_WEBHOOKS]: 'disabled',
-        [CONTROL_PLANE_NS]: LINKERD_NAMESPACE,
-        'pod-security.kubernetes.io/enforce': 'privileged',
-      },
-    },
-  }
 }
 
 /**

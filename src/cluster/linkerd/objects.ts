@@ -1,5 +1,14 @@
-/** Creates small objects for Linkerd's components: ServiceAccounts, roles, Services and PodDisruptionBudgets. */
-import { COMPONENT, CONTROL_PLANE_NS, labelsOf, metadataOf, type Component } from './names.ts'
+/** Creates Linkerd's small objects: its namespace, ServiceAccounts, roles, Services and PodDisruptionBudgets. */
+import type { LinkerdCertificates } from './certificates.ts'
+import {
+  ADMISSION_WEBHOOKS,
+  COMPONENT,
+  CONTROL_PLANE_NS,
+  INJECT,
+  labelsOf,
+  metadataOf,
+  type Component,
+} from './names.ts'
 import { LINKERD_NAMESPACE, type LinkerdValues } from './values.ts'
 
 /** An API object, with the fields that are needed to apply it. */
@@ -12,6 +21,29 @@ export interface Manifest {
     readonly [field: string]: unknown
   }
   readonly [field: string]: unknown
+}
+
+export interface LinkerdOptions {
+  /** True for the objects that `linkerd install --ha` creates. */
+  readonly ha: boolean
+  readonly certificates: LinkerdCertificates
+}
+
+export function namespace(): Manifest {
+  return {
+    apiVersion: 'v1',
+    kind: 'Namespace',
+    metadata: {
+      name: LINKERD_NAMESPACE,
+      annotations: { [INJECT]: 'disabled' },
+      labels: {
+        'linkerd.io/is-control-plane': 'true',
+        [ADMISSION_WEBHOOKS]: 'disabled',
+        [CONTROL_PLANE_NS]: LINKERD_NAMESPACE,
+        'pod-security.kubernetes.io/enforce': 'privileged',
+      },
+    },
+  }
 }
 
 export function serviceAccount(component: Component): Manifest {

@@ -43,6 +43,9 @@ export async function launchOnHost(lab: string, folders: LaunchFolders): Promise
     node: folders.app.node,
   }
   for (const [name, target] of Object.entries(links)) await symlink(target, join(base, name))
+  await mkdir(join(base, 'files'))
+  for (const { set, files } of folders.sets)
+    if (files !== null) await symlink(files, join(base, 'files', set))
   // Remove what is left of an earlier lab with this name, and of labs whose watcher is gone.
   await removeLab(lab)
   await removeOrphans()

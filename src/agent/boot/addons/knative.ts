@@ -2,9 +2,11 @@ import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { V1Deployment, V1LeaseList } from '@kubernetes/client-node'
 import { asReleased, tryService } from '../../../cluster/knative/index.ts'
+import { HalabError } from '../../../errors.ts'
 import { isKubeApiError, type KubeClient } from '../../../kube/index.ts'
 import type { AddonContext } from './addon.ts'
 import { applyObjects, objectsOf } from './apply-objects.ts'
+import { pullImages } from './images.ts'
 import { isRolledOut } from './rollout.ts'
 import type { KubeObject } from './kube-object.ts'
 
@@ -16,6 +18,7 @@ const FOLDERS = [
   'knative.dev/caching/config',
 ]
 
+const HELLO_IMAGE = 'dev.local/hello:1'
 const NAMESPACE = 'knative-serving'
 const DEPLOYMENTS = `/apis/apps/v1/namespaces/${NAMESPACE}/deployments`
 const LEASES = `/apis/coordination.k8s.io/v1/namespaces/${NAMESPACE}/leases`
@@ -50,7 +53,7 @@ export async function layKnative(
  * Pods.
  */
 export async function knative(context: AddonContext): Promise<void> {
-  const { client, files, installed, signal, until } = context
+  const { client, booted, files, installed, signal, until } = context
   let isLaid = false
   await until('the API to answer', async () => {
     isLaid = await exists(client, `/api/v1/namespaces/${NAMESPACE}`)
@@ -59,6 +62,10 @@ export async function knative(context: AddonContext): Promise<void> {
   // If the snapshot already contains the objects that `layKnative` creates, skip their manifests, because just parsing
   // them takes a second.
   const objects = await released(files('knative'), (manifest) => !isLaid || AT_WORK.test(manifest))
+  if (booted.pullsImages) {
+    await pullImages(booted.cluster.nodes.values(), objects, signal)
+    await addHelloImage(context)
+  }
   const how = { signal, webhooks: 'starting' } as const
   await applyObjects(
     client,
@@ -86,6 +93,25 @@ export async function knative(context: AddonContext): Promise<void> {
     await client.create(path, body, { dryRun: 'All' })
     return true
   })
+}
+
+/**
+ * Gives the course's web server a second name on every worker: that of the image in the labs' Knative Services. Knative
+ * accepts an image from `dev.local` without asking a registry, and no kubelet could pull it.
+ */
+async function addHelloImage({ booted, signal }: AddonContext): Promise<void> {
+  const argv = ['ctr', '-n', 'k8s.io', 'images', 'tag', '--force', 'halab.dev/web:1', HELLO_IMAGE]
+  for (const node of booted.cluster.nodes.values()) {
+    if (node.role !== 'worker') continue
+    const { exitCode, stderr } = await node.exec(argv, { signal })
+    signal.throwIfAborted()
+    if (exitCode !== 0)
+      throw new HalabError(
+        'image-missing',
+        `${HELLO_IMAGE} could not be added to ${node.name}: ${stderr.trim()}`,
+        { hint: 'Start the lab again; `halab doctor` checks the container engine.' },
+      )
+  }
 }
 
 /**

@@ -4,6 +4,7 @@ import {
   PROXY_CONTAINER,
   linkerdCertificates,
   linkerdObjects,
+  releasedObjects,
 } from '../../../cluster/linkerd/index.ts'
 import { PORTS } from '../../../cluster/facts.ts'
 import {
@@ -15,6 +16,8 @@ import {
 import type { BootedCluster } from '../boot.ts'
 import type { AddonContext, InstallAddon } from './addon.ts'
 import { applyObjects } from './apply-objects.ts'
+import { pullImages } from './images.ts'
+import type { KubeObject } from './kube-object.ts'
 import { renderedByCli } from './linkerd-cli.ts'
 
 /**
@@ -23,22 +26,38 @@ import { renderedByCli } from './linkerd-cli.ts'
  */
 export function linkerd({ ha }: { readonly ha: boolean }): InstallAddon {
   return async (context) => {
-    const { client, signal, until, installed } = context
-    const objects =
-      (await renderedByCli({ ha })) ??
-      linkerdObjects({ ha, certificates: await linkerdCertificates() })
+    const { client, booted, signal, until, installed } = context
+    const objects = await objectsFor(context, { ha })
+    if (booted.pullsImages) await pullImages(booted.cluster.nodes.values(), objects, signal)
     await applyObjects(client, objects, { signal })
     await until('the Pods of Linkerd to be ready', () => settled(client))
     // Wait for kube-proxy, because every API server reaches the injector's webhook through the kube-proxy of its own
     // node.
     await installed('kube-proxy')
     await Promise.all(
-      controlPlanes(context.booted).map(async ({ name, address }) => {
+      controlPlanes(booted).map(async ({ name, address }) => {
         await using own = ownClient(context, address)
         await until(`the API server of ${name} to inject a Linkerd proxy`, () => injects(own))
       }),
     )
   }
+}
+
+/** Linkerd's real programs get the manifests of their own release, whichever CLI this machine has. */
+async function objectsFor(
+  { booted, signal }: AddonContext,
+  { ha }: { readonly ha: boolean },
+): Promise<readonly KubeObject[]> {
+  if (booted.pullsImages) {
+    // Load this only here, so that agents of the engine `namespaces` load nothing of the engine `kind`.
+    const { linkerdCharts } = await import('../../../engines/kind/linkerd-charts.ts')
+    const render = await linkerdCharts(signal)
+    return releasedObjects({ ha, certificates: await linkerdCertificates() }, render)
+  }
+  return (
+    (await renderedByCli({ ha })) ??
+    linkerdObjects({ ha, certificates: await linkerdCertificates() })
+  )
 }
 
 interface Deployment {
@@ -94,6 +113,7 @@ function controlPlanes({ cluster }: BootedCluster) {
 function ownClient({ booted }: AddonContext, address: string): KubeClient {
   return createKubeClient({
     server: `https://${address}:${PORTS.api}`,
+    ...booted.cluster.reach(address, PORTS.api),
     ca: booted.credentials.ca,
     ...booted.credentials.recorder,
   })
