@@ -1,7 +1,8 @@
 /**
  * `npm run test:kind` tests the engine kind with real clusters. The test `walk` starts a lab, breaks it and ends it.
- * The test `engine` covers everything that can happen to a lab. Without a name, both tests run. --all also tests every
- * lesson and lab that declares this engine. --image only builds the node image and prints its name.
+ * The test `engine` covers everything that can happen to a lab. Without a name, both tests run. The test `addons` runs
+ * the author gate of the labs with Knative or Linkerd. --all also tests every lesson and lab that declares this engine.
+ * --image only builds the node image and prints its name.
  */
 import { readFileSync } from 'node:fs'
 import { mkdir, mkdtemp, readFile, writeFile } from 'node:fs/promises'
@@ -27,10 +28,11 @@ import { removeFolder } from '../../src/disk/index.ts'
 import { baseImage } from '../../src/engines/kind/image.ts'
 import { requireRoom } from '../../src/engines/machine.ts'
 import { checkoutDir } from '../../src/paths.ts'
+import { withAddonImages } from './addon-images.ts'
 import { canPull, nodeImage } from './node-image.ts'
 import { dockerEngine } from './own-engine.ts'
 
-const { values, positionals: tests } = parseArgs({
+const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
     all: { type: 'boolean' },
@@ -42,6 +44,7 @@ const { values, positionals: tests } = parseArgs({
     minutes: { type: 'string' },
   },
 })
+const tests = positionals.length > 0 ? positionals : ['walk', 'engine']
 /** Time limit for ending the labs. `halab down` itself gives up after a minute and a half. */
 const END_LABS_MS = 2 * 60_000
 
@@ -102,7 +105,10 @@ async function imageFor(): Promise<string> {
   const given = process.env['HALAB_KIND_IMAGE']
   if (given !== undefined) return given
   const published = baseImage()
-  return (await canPull(published, { say, signal })) ? published : nodeImage({ say, signal })
+  const work = { say, signal }
+  if (await canPull(published, work)) return published
+  const image = await nodeImage(work)
+  return values.all || tests.includes('addons') ? withAddonImages(image, work) : image
 }
 
 /** Runs the tests with their own state and sockets, so that they neither see nor end the user's labs. */
@@ -118,7 +124,7 @@ async function testAll(image: string): Promise<Tally> {
       HALAB_STATE: state,
       HALAB_RUNTIME: runtime,
     }
-    say(tests.length > 0 ? tests.join(', ') : 'walk, engine')
+    say(tests.join(', '))
     const report = join(folder, 'engine.json')
     const vitest = join(checkoutDir, 'node_modules/.bin/vitest')
     const soFar = fileURLToPath(import.meta.resolve('./report-so-far.ts'))

@@ -28,10 +28,7 @@ export const lab = defineLab({
   addons: ['knative'],
   watch: ['workloads', 'webhooks', 'pdbs', 'autoscalers'],
   setup: ({ writeFile }: SetupContext) => writeFile('workstation', 'hello.yaml', HELLO),
-  engines: ['namespaces'],
-  notOn: {
-    kind: 'this course runs Knative as plain processes, but real kubelets would have to pull container images of it',
-  },
+  engines: ['namespaces', 'kind'],
   tasks: [
     {
       id: 'two-controllers',

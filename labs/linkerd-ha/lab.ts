@@ -11,10 +11,7 @@ export const lab = defineLab({
   addons: ['linkerd'],
   watch: ['workloads', 'pdbs', 'webhooks'],
   setup,
-  engines: ['namespaces'],
-  notOn: {
-    kind: 'the injector of this course is a plain process, but real kubelets need a container image of it',
-  },
+  engines: ['namespaces', 'kind'],
   tasks: [
     {
       id: 'three-apart',
