@@ -1,18 +1,22 @@
 /**
- * Runs the author gate of every lab with Knative or Linkerd on real kubelets: untouched, with its solution, and with one
- * wrong attempt.
+ * Runs the author gate of every lab with Knative or Linkerd that declares the engine kind: untouched, with its solution,
+ * and with one wrong attempt.
  */
 import { join } from 'node:path'
 import { execa } from 'execa'
 import { afterAll, expect, test } from 'vitest'
 import { readGate } from '../../src/cli/test-run/tally.ts'
+import { loadLab } from '../../src/grading/labs/load.ts'
 import { checkoutDir } from '../../src/paths.ts'
 import { CREATE_MS, halab, inEngine } from './commands.ts'
 
-const LABS = [
+const WITH_IMAGES = [
   ...['knative-leases', 'knative-failover', 'knative-data-path'],
   ...['linkerd-ha', 'linkerd-two-nodes', 'injector-down'],
 ]
+const LABS = (await Promise.all(WITH_IMAGES.map((id) => loadLab(checkoutDir, id))))
+  .filter(({ spec }) => spec.engines.includes('kind'))
+  .map(({ spec }) => spec.id)
 /** Time limit for the gate of one lab: a new cluster, its images, the resets and the scripts. */
 const GATE_MS = 4 * CREATE_MS
 

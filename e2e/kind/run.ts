@@ -2,7 +2,7 @@
  * `npm run test:kind` tests the engine kind with real clusters. The test `walk` starts a lab, breaks it and ends it.
  * The test `engine` covers everything that can happen to a lab. Without a name, both tests run. The test `addons` runs
  * the author gate of the labs with Knative or Linkerd. --all also tests every lesson and lab that declares this engine.
- * --image only builds the node image and prints its name.
+ * The test `charts` checks what Linkerd's charts render. --image only builds the node image and prints its name.
  */
 import { readFileSync } from 'node:fs'
 import { mkdir, mkdtemp, readFile, writeFile } from 'node:fs/promises'

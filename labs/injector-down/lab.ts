@@ -10,10 +10,7 @@ export const lab = defineLab({
   addons: ['linkerd-ha'],
   watch: ['workloads', 'pdbs', 'webhooks'],
   setup,
-  engines: ['namespaces'],
-  notOn: {
-    kind: 'the injector of this course is a process, but real kubelets need a container image',
-  },
+  engines: ['namespaces', 'kind'],
   tasks: [
     {
       id: 'refused-by',

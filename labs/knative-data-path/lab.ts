@@ -37,7 +37,7 @@ export const lab = defineLab({
   setup: ({ writeFile }: SetupContext) => writeFile('workstation', 'hello.yaml', HELLO),
   engines: ['namespaces'],
   notOn: {
-    kind: 'this course runs Knative as plain processes, but real kubelets would have to pull container images of it',
+    kind: 'its tasks have not been fully tested on real kubelets yet',
   },
   tasks: [
     {

@@ -14,10 +14,7 @@ export const lab = defineLab({
   watch: ['workloads', 'webhooks', 'pdbs', 'autoscalers'],
   // The set-up changes nothing, because the lab uses Knative as released.
   setup: async () => undefined,
-  engines: ['namespaces'],
-  notOn: {
-    kind: 'this course runs Knative as plain processes, but real kubelets would have to pull container images of it',
-  },
+  engines: ['namespaces', 'kind'],
   tasks: [
     {
       id: 'revision-holder',

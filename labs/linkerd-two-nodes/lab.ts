@@ -11,7 +11,7 @@ export const lab = defineLab({
   setup: async () => undefined,
   engines: ['namespaces'],
   notOn: {
-    kind: 'the injector of this course is a plain process, but real kubelets need a container image of it',
+    kind: 'its tasks have not been fully tested on real kubelets yet',
   },
   tasks: [
     {
