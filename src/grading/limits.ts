@@ -33,15 +33,8 @@ export const WRONG_ATTEMPT_GLANCE_MS = 3_000
 export const BLINDED_LIMIT_MS = 30_000
 /** How long all tasks must stay errors once all of them are errors. */
 export const BLINDED_WATCH_MS = 5_000
-/**
- * How long a solution or a wrong attempt may run: several failovers of 24 s, with some reserve. Real containers take
- * longer to start and to stop.
- */
-export const SCRIPT_LIMIT_MS: Readonly<Record<EngineName, number>> = {
-  namespaces: 240_000,
-  pods: 240_000,
-  kind: 480_000,
-}
+/** How long a solution or a wrong attempt may run: several failovers of 24 s, with some reserve. */
+export const SCRIPT_LIMIT_MS = 240_000
 /** How often the gate requests results; the agent grades every second by itself. */
 export const GATE_POLL_MS = 500
 

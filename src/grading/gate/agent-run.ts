@@ -24,13 +24,12 @@ const FRAME_BYTES = 32 << 10
  * boot, throws its error.
  */
 export async function gateRun(agent: AgentClient, signal: AbortSignal): Promise<GateRun> {
-  const { name, engine, seed } = await untilReady(agent, signal).catch(async (cause: unknown) => {
+  const { name, seed } = await untilReady(agent, signal).catch(async (cause: unknown) => {
     await agent.post('/v1/end').catch(() => undefined)
     throw cause
   })
   return {
     name,
-    engine,
     seed,
     results: () => agent.get<Results>('/v1/results'),
     script: (source, limitMs) => runScript(agent, source, limitMs, signal),

@@ -1,5 +1,4 @@
 /** A running lab as the gate uses it: from outside, through the same API as the page and the CLI. */
-import type { EngineName } from '../../wire/lab.ts'
 import type { Results } from '../../wire/results.ts'
 
 /** How a script ended on the workstation. */
@@ -13,7 +12,6 @@ export interface ScriptEnd {
 
 export interface GateRun extends AsyncDisposable {
   readonly name: string
-  readonly engine: EngineName
   readonly seed: number
   /** The present verdicts; does not count as an attempt. */
   results(): Promise<Results>

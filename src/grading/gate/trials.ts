@@ -70,7 +70,7 @@ async function untouched(run: GateRun, signal: AbortSignal): Promise<Came> {
 
 async function solution(lab: LoadedLab, run: GateRun, signal: AbortSignal): Promise<Came> {
   const { script } = await solutionOf(lab)
-  const { exitCode, output } = await run.script(script, SCRIPT_LIMIT_MS[run.engine])
+  const { exitCode, output } = await run.script(script, SCRIPT_LIMIT_MS)
   if (exitCode !== 0) return { got: 'broken', code: `exit-${exitCode}`, message: output }
   const missing = await poll(
     async () => (await run.results()).tasks.filter(({ status }) => status !== 'pass'),
@@ -109,7 +109,7 @@ async function wrong(
   signal: AbortSignal,
 ): Promise<Came> {
   const watchMs = seenBefore ? WRONG_ATTEMPT_GLANCE_MS : WRONG_ATTEMPT_WATCH_MS
-  const { exitCode, output } = await run.script(attempt.script, SCRIPT_LIMIT_MS[run.engine])
+  const { exitCode, output } = await run.script(attempt.script, SCRIPT_LIMIT_MS)
   if (exitCode !== 0) return { got: 'broken', code: `exit-${exitCode}`, message: output }
   const ended = performance.now()
   let seenAt: number | null = null

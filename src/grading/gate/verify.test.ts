@@ -67,7 +67,6 @@ function fakeRun(says: Readonly<Record<string, readonly Says[]>>, labs: FakeLabs
   labs.started += 1
   return {
     name: 'sample-abcd',
-    engine: 'namespaces',
     seed: labs.started,
     async results() {
       const now = present[Math.min(looks, present.length - 1)] ?? FAIL
