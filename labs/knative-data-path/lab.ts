@@ -35,10 +35,7 @@ export const lab = defineLab({
   addons: ['knative'],
   watch: ['workloads', 'pdbs', 'webhooks', 'autoscalers'],
   setup: ({ writeFile }: SetupContext) => writeFile('workstation', 'hello.yaml', HELLO),
-  engines: ['namespaces'],
-  notOn: {
-    kind: 'its tasks have not been fully tested on real kubelets yet',
-  },
+  engines: ['namespaces', 'kind'],
   tasks: [
     {
       id: 'three-activators',

@@ -9,10 +9,7 @@ export const lab = defineLab({
   addons: ['linkerd-ha'],
   watch: ['workloads', 'pdbs', 'webhooks'],
   setup: async () => undefined,
-  engines: ['namespaces'],
-  notOn: {
-    kind: 'its tasks have not been fully tested on real kubelets yet',
-  },
+  engines: ['namespaces', 'kind'],
   tasks: [
     {
       id: 'waiting',
