@@ -14,9 +14,10 @@ test('the lesson “One acts, the others wait” works with only a keyboard', as
   await page.goto(await halab.link('/leader-election/one-acts/'))
   const progress = page.locator('.progress .words')
   await expect(progress).toHaveText(/^\d+ of \d+ labs$/)
-  const passed = Number.parseInt(await progress.innerText(), 10)
   await enter(page, page.getByRole('button', { name: 'Start lab' }))
   await expect(page.locator('.head-state')).toHaveText(/^ready in /, { timeout: READY_MS })
+  // Read this only now: the page shows 0 until it has loaded the progress.
+  const passed = Number.parseInt(await progress.innerText(), 10)
   const run = await page.locator('.head-name').innerText()
 
   await tabTo(page, page.locator('.panel:not([hidden]) .xterm-helper-textarea'))
