@@ -99,11 +99,19 @@ test('a lab that starts after the reader has left does not appear in another les
   await page.goto(await halab.link('/start/welcome/'))
   await page.getByRole('button', { name: 'Start lab' }).click()
   await asked.promise
+  // The next page asks for the runs before the lab has started, but uses that list only after it has started.
+  const labs = Promise.withResolvers<void>()
+  await page.route('**/api/labs', (route) => labs.promise.then(() => route.continue()))
+  const listed = page.waitForResponse('**/api/runs')
   await page.getByRole('button', { name: 'Contents' }).click()
   await page.locator('#starlight__sidebar').getByRole('link', { name: 'One acts' }).click()
   await expect(page.getByRole('button', { name: 'Start lab' })).toBeVisible()
+  await listed
   answer.resolve()
   await expect(page.locator('.other-run')).toContainText('The lab tour-left')
+  const entered = page.waitForRequest('**/api/progress/lessons/*one-acts')
+  labs.resolve()
+  await entered
   await expect(page.getByRole('button', { name: 'Start lab' })).toBeVisible()
   const link = page.getByRole('link', { name: 'Go to its lesson' })
   await expect(link).toBeVisible()

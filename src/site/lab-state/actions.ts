@@ -43,6 +43,7 @@ async function lookAround(page: PageFacts): Promise<'unreached' | 'done'> {
     // Show the labs even if the progress cannot be read.
     const reading = readProgress()
     reading.catch(() => undefined)
+    const before = labState().otherRuns
     const [labs, runs] = await Promise.all([get<LabListing[]>('/labs'), get<RunSummary[]>('/runs')])
     const shown = await shownRun(page, runs)
     const living = [...runs, ...shown].filter(({ state }) => state !== 'ended')
@@ -50,7 +51,7 @@ async function lookAround(page: PageFacts): Promise<'unreached' | 'done'> {
     if (living.length > 0) await loadFollower()
     update({ labs, isGuest: shown.length > 0 })
     // Skip this if the reader has opened another page in the meantime.
-    if (labState().lab === lab) await placeRuns(living, page)
+    if (labState().lab === lab) await placeRuns([...living, ...startedSince(before, runs)], page)
     await reading
     if (lesson !== null)
       await put(`/progress/lessons/${encodeURIComponent(lesson)}`, { state: 'seen' })
@@ -58,6 +59,12 @@ async function lookAround(page: PageFacts): Promise<'unreached' | 'done'> {
   })
   if (error || labState().error?.code === 'no-server') update({ error })
   return error?.code === 'no-server' ? 'unreached' : 'done'
+}
+
+/** Returns the runs that were set aside while `listed` was being loaded, and are therefore missing in it. */
+function startedSince(before: readonly RunSummary[], listed: readonly RunSummary[]): RunSummary[] {
+  const known = [...before, ...listed].map(({ name }) => name)
+  return labState().otherRuns.filter(({ name }) => !known.includes(name))
 }
 
 /**
