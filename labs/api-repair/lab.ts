@@ -16,7 +16,7 @@ export const lab = defineLab({
   id: 'api-repair',
   title: 'Three servers, three faults',
   module: 'api-server',
-  minutes: 25,
+  minutes: 30,
   topology: { controlPlanes: 3, workers: 1, etcd: 'stacked', balancers: 1 },
   setup: breakEachInItsWay,
   engines: ['namespaces', 'kind'],

@@ -14,7 +14,7 @@ export const lab = defineLab({
   id: 'backup-restore',
   title: 'Backup and restore',
   module: 'etcd',
-  minutes: 25,
+  minutes: 30,
   topology: { controlPlanes: 3, workers: 2, etcd: 'stacked', balancers: 1 },
   setup: openShop,
   engines: ['namespaces', 'kind'],

@@ -7,7 +7,7 @@ export const lab = defineLab({
   id: 'broken-election',
   title: 'Broken elections',
   module: 'leader-election',
-  minutes: 20,
+  minutes: 30,
   topology: { controlPlanes: 3, workers: 1, etcd: 'stacked', balancers: 1 },
   setup: async (setup: SetupContext) => {
     await setup.apply('web.yaml')

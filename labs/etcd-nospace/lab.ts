@@ -17,7 +17,7 @@ export const lab = defineLab({
   id: 'etcd-nospace',
   title: 'Full disk',
   module: 'etcd',
-  minutes: 15,
+  minutes: 20,
   topology: { controlPlanes: 3, workers: 1, etcd: 'stacked', balancers: 1 },
   timers: { etcdQuotaBytes: QUOTA_BYTES },
   setup: fillUp,

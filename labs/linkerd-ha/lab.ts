@@ -4,7 +4,7 @@ export const lab = defineLab({
   id: 'linkerd-ha',
   title: 'Linkerd: from one replica to three',
   module: 'linkerd',
-  minutes: 25,
+  minutes: 32,
   topology: { controlPlanes: 1, workers: 3, etcd: 'stacked', balancers: 1 },
   // A lost worker is noticed after 20 s instead of 50 s, so that the learner does not have to wait so long.
   timers: { nodeMonitorGraceSeconds: 20 },

@@ -27,7 +27,7 @@ export const lab = defineLab({
   id: 'node-loss',
   title: 'Losing a worker',
   module: 'nodes',
-  minutes: 30,
+  minutes: 35,
   topology: { controlPlanes: 1, workers: 3, etcd: 'stacked', balancers: 1 },
   // A lost worker is noticed after 20 s instead of 50 s, so that the learner does not have to wait so long.
   timers: { nodeMonitorGraceSeconds: 20 },

@@ -9,7 +9,7 @@ export const lab = defineLab({
   id: 'partitioned-leader',
   title: 'When the leader is cut off',
   module: 'leader-election',
-  minutes: 20,
+  minutes: 25,
   topology: { controlPlanes: 3, workers: 1, etcd: 'stacked', balancers: 1 },
   setup: async () => {},
   engines: ['namespaces', 'kind'],

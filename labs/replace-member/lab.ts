@@ -15,7 +15,7 @@ export const lab = defineLab({
   id: 'replace-member',
   title: 'Replace a dead member',
   module: 'etcd',
-  minutes: 20,
+  minutes: 25,
   topology: { controlPlanes: 3, workers: 1, etcd: 'stacked', balancers: 1 },
   setup: loseDisk,
   engines: ['namespaces', 'kind'],

@@ -4,7 +4,7 @@ export const lab = defineLab({
   id: 'single-control-plane',
   title: 'One control plane node, and then none',
   module: 'start',
-  minutes: 20,
+  minutes: 25,
   topology: { controlPlanes: 1, workers: 2, etcd: 'stacked', balancers: 1 },
   // A lost worker is noticed after 20 s instead of 50 s, so that the learner does not have to wait so long.
   timers: { nodeMonitorGraceSeconds: 20 },

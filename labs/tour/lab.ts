@@ -4,7 +4,7 @@ export const lab = defineLab({
   id: 'tour',
   title: 'A tour of the lab',
   module: 'start',
-  minutes: 10,
+  minutes: 15,
   topology: { controlPlanes: 3, workers: 2, etcd: 'stacked', balancers: 1 },
   setup: async () => {},
   engines: ['namespaces', 'kind'],

@@ -10,7 +10,7 @@ export const lab = defineLab({
   id: 'two-members',
   title: 'Two control plane nodes',
   module: 'etcd',
-  minutes: 15,
+  minutes: 20,
   topology: { controlPlanes: 3, workers: 1, etcd: 'stacked', balancers: 1 },
   setup: leaveTwo,
   engines: ['namespaces', 'kind'],
