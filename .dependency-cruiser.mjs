@@ -44,8 +44,12 @@ export const MAY_IMPORT = {
   ],
   // The other end of what `src/server/class` does with learners' own machines.
   'src/join': ['src/server/own-seat.ts', 'src/server/relay.ts', 'src/toolchain', 'src/wire'],
+  'src/deploy': ['src/engines/pods', 'src/toolchain', 'src/wire'],
+  'src/image': ['src/cluster', 'src/engines', 'src/toolchain', 'src/wire'],
   'src/cli': [
     'src/course',
+    'src/deploy',
+    'src/image',
     'src/engines',
     'src/toolchain',
     'src/terminal',
