@@ -16,6 +16,7 @@ import {
 import { portNumber, positiveNumber, seconds, wholeNumber } from './arguments.ts'
 import { addCiCommands } from './ci/program.ts'
 import { addClassCommands } from './class-program.ts'
+import { addClusterCommands } from './cluster-program.ts'
 import { addLtiCommands } from './commands/lti/program.ts'
 import { courseOption, type ForCourse } from './course-option.ts'
 import { demandCheckout } from './demand-checkout.ts'
@@ -99,6 +100,7 @@ function createProgram(argv: readonly string[], io: Io, end: End): Command {
   addLabCommands(command, io, end, withRun)
   addTaskCommands(command, io, withRun)
   addClassCommands(command, io, end)
+  addClusterCommands(command, io, end)
   addGradeCommand(command, io, end)
   addLtiCommands(command, io, end)
   addNewCommands(command, io, end)
