@@ -3,7 +3,7 @@ import { constants } from 'node:fs'
 import { access, chmod, mkdir, readdir, rm, stat, utimes } from 'node:fs/promises'
 import { join } from 'node:path'
 import { cacheDir } from '../paths.ts'
-import { thisArch, upstreams, type Upstream } from './versions.ts'
+import { thisArch, upstreams, type Arch, type Upstream } from './versions.ts'
 
 /** The parts of the cache that belong to the toolchain. */
 export interface ToolchainPlaces {
@@ -25,8 +25,9 @@ export interface ToolchainPlaces {
 export function toolchainPlaces(
   cache: string = cacheDir(),
   from: readonly Upstream[] = upstreams,
+  arch: Arch = thisArch(),
 ): ToolchainPlaces {
-  const key = [...from.map((each) => `${each.name}-${each.version}`), thisArch()].join('-')
+  const key = [...from.map((each) => `${each.name}-${each.version}`), arch].join('-')
   return {
     bin: join(cache, 'bin', key),
     files: join(cache, 'files', key),
