@@ -12,7 +12,7 @@ import { HalabError } from '../errors.ts'
 import { stateDir } from '../paths.ts'
 import { resolveSets } from '../toolchain/index.ts'
 import type { ProgramSet } from '../wire/addons.ts'
-import { compiledDir, compiledRoot, goldenPath } from './prepared-places.ts'
+import { adoptImageCompiled, compiledDir, compiledRoot, goldenPath } from './prepared-places.ts'
 import { runFolder, type Preparation } from './runs.ts'
 import { endRun, startAgent } from './start-agent.ts'
 
@@ -36,6 +36,7 @@ let turn: Promise<unknown> = Promise.resolve()
  */
 export async function prepareLabs(wanted: Wanted, signal?: AbortSignal): Promise<void> {
   const golden = goldenPath(wanted.programs)
+  await adoptImageCompiled()
   // A lab that has all it needs does not wait for other preparations.
   if ((await missingBeside(golden)).length === 0) return
   const known = preparing.get(golden)

@@ -1,7 +1,9 @@
 /** Places in the cache for files that are made once and read by every lab. */
 import { createHash } from 'node:crypto'
-import { readdir, stat } from 'node:fs/promises'
+import { existsSync } from 'node:fs'
+import { readdir, stat, symlink } from 'node:fs/promises'
 import { join } from 'node:path'
+import { cachedDataVersionTag } from 'node:v8'
 import { goldenKey } from '../cluster/golden-key.ts'
 import { cacheDir, checkoutDir, isPackage } from '../paths.ts'
 import type { ProgramSet } from '../wire/addons.ts'
@@ -21,7 +23,26 @@ export async function compiledDir(): Promise<string> {
 }
 let sources: Promise<string> | undefined
 
+/** Name of the only compile cache in the lab image, whose sources never change. */
+export const IMAGE_COMPILED = 'image'
+
+/**
+ * Lets Node find the lab image's compile cache on another model of processor. Node names the folder of its entries after
+ * the processor's features, but the entries are bytecode, and V8 checks each before it uses it.
+ */
+export async function adoptImageCompiled(
+  folder = join(compiledRoot(), IMAGE_COMPILED),
+): Promise<void> {
+  const [made] = await readdir(folder).catch(() => [])
+  if (made === undefined) return
+  const tag = cachedDataVersionTag().toString(16).padStart(8, '0')
+  const wanted = made.replace(/-[0-9a-f]{8}-/, `-${tag}-`)
+  // This fails if the name is already the right one, or if the folder is read-only. Labs start in either case.
+  await symlink(made, join(folder, wanted)).catch(() => undefined)
+}
+
 async function sourceKey(): Promise<string> {
+  if (existsSync(join(compiledRoot(), IMAGE_COMPILED))) return IMAGE_COMPILED
   const found = await Promise.all(
     ['src', 'labs', 'graders'].map(async (folder) => {
       const files = await readdir(join(checkoutDir, folder), { recursive: true })
