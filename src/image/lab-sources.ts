@@ -1,0 +1,26 @@
+/** The part of halab that runs in a lab's Pod. */
+import { join } from 'node:path'
+import { checkoutDir } from '../paths.ts'
+import { filesIn } from './files.ts'
+import { importsOf, type Imports } from './imports.ts'
+
+/** All files in these folders are needed. Some are started by their path, and no other file imports them. */
+const WHOLE = [
+  ...['src/engines/pods/inside', 'src/engines/namespaces', 'src/agent', 'src/kubelet'],
+  ...['labs', 'graders'],
+]
+const SINGLE = ['package.json', 'src/cli/lab.ts', 'src/engines/kind/node-proxy/node-proxy.pl']
+
+/** Tests and their support, which `files` in package.json also leaves out. */
+const FOR_TESTS = /\.(test|fixture)\.ts$|(^|\/)(fixtures\/|testing\/|(testing|fakes|fake-.*)\.ts$)/
+
+/** The other side of the engine, which talks to the cluster. Shared code loads it with `import()`, but never in a Pod. */
+const isServerSide = (file: string): boolean => /^src\/engines\/pods\/(?!inside\/)/.test(file)
+
+export async function labSources(): Promise<Imports> {
+  const first = [...SINGLE]
+  for (const folder of WHOLE)
+    for (const file of await filesIn(join(checkoutDir, folder)))
+      if (!FOR_TESTS.test(file)) first.push(join(folder, file))
+  return importsOf(checkoutDir, first, (file) => !isServerSide(file))
+}
