@@ -55,6 +55,8 @@ export default defineConfig({
           testTimeout: 360_000,
         },
       },
+      // These tests are started by e2e/pods/run.ts, which provides a cluster and the images.
+      installing('pods', 'e2e/pods/*.test.ts'),
     ],
   },
 })

@@ -92,14 +92,14 @@ export async function nodeImage(work: Work): Promise<string> {
   }
 }
 
-async function isThere(tag: string): Promise<boolean> {
+export async function isThere(tag: string): Promise<boolean> {
   // `image inspect` is used because `image ls` does not find an image by a name that begins with its registry.
   return (await execa('docker', ['image', 'inspect', tag], { reject: false })).exitCode === 0
 }
 
-/** Removes older node images, because each takes a gigabyte. An image that a lab still uses is kept. */
-async function removeOlder(tag: string): Promise<void> {
-  const list = ['image', 'ls', '--format', '{{.Repository}}:{{.Tag}}', REPOSITORY]
+/** Removes the other images of the tag's repository, because each takes a gigabyte. An image that is in use is kept. */
+export async function removeOlder(tag: string): Promise<void> {
+  const list = ['image', 'ls', '--format', '{{.Repository}}:{{.Tag}}', tag.replace(/:.*/, '')]
   const { stdout } = await execa('docker', list)
   const older = stdout.split('\n').filter((each) => each !== '' && !each.startsWith(tag))
   for (const each of older) await execa('docker', ['rmi', each], { reject: false })
@@ -175,10 +175,12 @@ interface Recipe {
   readonly folder: string
   readonly program: string
   readonly flags: readonly string[]
+  /** True if the program has parts in C. */
+  readonly cgo?: boolean
 }
 
 /** Builds a program, unless it is in the cache already. Returns the program's path. */
-async function built(recipe: Recipe, { say, signal }: Work): Promise<string> {
+export async function built(recipe: Recipe, { say, signal }: Work): Promise<string> {
   const { module, folder, program, flags } = recipe
   const to = join(cacheDir(), 'kind', folder, basename(program))
   if (existsSync(to)) return to
@@ -187,7 +189,7 @@ async function built(recipe: Recipe, { say, signal }: Work): Promise<string> {
   const how = [...BUILD_FLAGS, ...flags, '-o', `${to}.part`]
   await execa('go', ['build', ...how, program], {
     cwd: join(checkoutDir, 'toolchain', module),
-    env: { CGO_ENABLED: '0' },
+    env: { CGO_ENABLED: recipe.cgo ? '1' : '0' },
     cancelSignal: signal,
   })
   await rename(`${to}.part`, to)

@@ -4,11 +4,9 @@
  * the author gate of the labs with Knative or Linkerd. --all also tests every lesson and lab that declares this engine.
  * The test `charts` checks what Linkerd's charts render. --image only builds the node image and prints its name.
  */
-import { readFileSync } from 'node:fs'
-import { mkdir, mkdtemp, readFile, writeFile } from 'node:fs/promises'
+import { mkdir, mkdtemp } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { delimiter, dirname, join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { stopSignals } from '../../src/cli/stop-signals.ts'
 import { runTool } from '../../src/cli/test-run/child.ts'
@@ -17,11 +15,9 @@ import {
   NOTHING,
   readGate,
   readLessons,
-  readVitest,
   type Tally,
   tallyOfGate,
   tallyOfLessons,
-  tallyOfVitest,
   withCrash,
 } from '../../src/cli/test-run/tally.ts'
 import { removeFolder } from '../../src/disk/index.ts'
@@ -31,6 +27,7 @@ import { checkoutDir } from '../../src/paths.ts'
 import { withAddonImages } from './addon-images.ts'
 import { canPull, nodeImage } from './node-image.ts'
 import { dockerEngine } from './own-engine.ts'
+import { end, endsOf, runVitest } from './run-vitest.ts'
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -89,18 +86,6 @@ function notTested(why = ''): Tally {
   return NOTHING
 }
 
-/** Returns the first and the last line of a compiler's output, which say more than the whole output. */
-function endsOf(text: string): string {
-  const lines = text.split('\n').filter((line) => line.trim() !== '')
-  return [...new Set([lines[0], lines.at(-1)])].join(' … ')
-}
-
-function end(tally: Tally): void {
-  for (const line of tally.failures) console.error(`  ${line}`)
-  if (tally.failed > 0) process.exitCode = 1
-  console.log(`\n${tally.passed} passed, ${tally.failed} failed`)
-}
-
 async function imageFor(): Promise<string> {
   const given = process.env['HALAB_KIND_IMAGE']
   if (given !== undefined) return given
@@ -125,28 +110,14 @@ async function testAll(image: string): Promise<Tally> {
       HALAB_RUNTIME: runtime,
     }
     say(tests.join(', '))
-    const report = join(folder, 'engine.json')
-    const vitest = join(checkoutDir, 'node_modules/.bin/vitest')
-    const soFar = fileURLToPath(import.meta.resolve('./report-so-far.ts'))
-    const reporters = ['verbose', 'json', soFar].map((each) => `--reporter=${each}`)
-    const how = ['--project', 'kind', '--retry=1', ...reporters, `--outputFile.json=${report}`]
-    await writeFile(report, '')
-    let atEnd: string | undefined
-    const look = () => void (atEnd = readFileSync(report, 'utf8'))
-    // Read the report when the run is interrupted, before its processes are stopped. Everything that fails later fails
-    // only because they were stopped.
-    signal.addEventListener('abort', look)
-    const argv = [vitest, 'run', ...how, ...tests.map((name) => `e2e/kind/${name}.test.ts`)]
-    const { exitCode } = await runTool(argv, { env: { ...env, HALAB_REPORT: report }, signal })
-    signal.removeEventListener('abort', look)
-    const files = readVitest(atEnd ?? (await readFile(report, 'utf8')))
-    const engine = files && tallyOfVitest(files)
+    const files = tests.map((name) => `e2e/kind/${name}.test.ts`)
+    const args = ['--project', 'kind', '--retry=1', ...files]
+    const whole = await runVitest(args, join(folder, 'engine.json'), { env, signal })
     if (signal.aborted) {
       await endLabs(env)
       stop.signal.throwIfAborted()
-      return add(engine ?? NOTHING, notTested())
+      return add(whole, notTested())
     }
-    const whole = withCrash(engine, exitCode)
     return values.all ? add(whole, await course(env)) : whole
   } finally {
     await removeFolder(folder).catch((error: unknown) => {

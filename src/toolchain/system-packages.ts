@@ -6,10 +6,19 @@ import { join } from 'node:path'
  * Why a package is needed. `lab`: no lab runs without the package. `learner`: it has commands that learners type in a
  * terminal. `test`: only `halab test` needs it. `containers`: tests of the engine kind need it if no container engine
  * is running. `node-image`: these tests need it if they cannot pull a node image. `class`: an ordinary user who opens a
- * class needs it. `spreadsheet` and `lti`: only `npm run test:gradebooks` and `npm run test:lti` need it.
+ * class needs it. `spreadsheet` and `lti`: only `npm run test:gradebooks` and `npm run test:lti` need it. `runc`:
+ * `npm run test:pods` needs it to build runc, if it cannot pull a node image.
  */
 export type PackageUse =
-  'lab' | 'learner' | 'class' | 'test' | 'containers' | 'node-image' | 'spreadsheet' | 'lti'
+  | 'lab'
+  | 'learner'
+  | 'class'
+  | 'test'
+  | 'containers'
+  | 'node-image'
+  | 'spreadsheet'
+  | 'lti'
+  | 'runc'
 
 export interface SystemPackage {
   readonly name: string
@@ -108,6 +117,9 @@ export const systemPackages: readonly SystemPackage[] = [
   },
   { name: 'docker.io', use: 'containers', files: [program('dockerd'), program('docker')] },
   { name: 'mmdebstrap', use: 'node-image', files: [program('mmdebstrap')] },
+  { name: 'build-essential', use: 'runc', files: [program('gcc'), ['/usr/include/stdio.h']] },
+  { name: 'pkg-config', use: 'runc', files: [program('pkg-config')] },
+  { name: 'libseccomp-dev', use: 'runc', files: [['/usr/include/seccomp.h']] },
 ]
 
 export type Exists = (path: string) => boolean
