@@ -4,6 +4,7 @@ import { SECURITY_VARIANTS } from '../deploy/settings.ts'
 import { type AddCommand, adderTo, type End, HELP_COMMAND } from './add-command.ts'
 import { positiveNumber } from './arguments.ts'
 import type { CheckOptions } from './commands/cluster/check.ts'
+import { addImageCommand } from './commands/cluster/image.ts'
 import type { InstallOptions } from './commands/cluster/install.ts'
 import type { UninstallOptions } from './commands/cluster/uninstall.ts'
 import type { Io } from './io.ts'
@@ -40,13 +41,12 @@ export function addClusterCommands(command: AddCommand, io: Io, end: End): void 
     .helpGroup('The course:')
     .helpCommand(...HELP_COMMAND)
     .addHelpText('after', CLUSTER_HELP)
-  const add: AddCommand = (words, description) =>
-    adderTo(parent)(words, description).helpGroup('Commands:')
   const inCluster: AddCommand = (words, description) =>
-    add(words, description)
+    adderTo(parent)(words, description)
       .option('--context <name>', 'context of the kubeconfig; by default the current one')
       .option('-n, --namespace <name>', 'namespace of the labs; by default halab', namespaceName)
 
+  addImageCommand(parent, io, end)
   inCluster('install', 'create the namespace, quota, network policy, role and Pod template of labs')
     .requiredOption('--image <ref>', 'the lab image, from `halab cluster image`', imageReference)
     .option('--labs <n>', 'how many labs can exist at the same time; by default 30', positiveNumber)
@@ -87,6 +87,7 @@ export function addClusterCommands(command: AddCommand, io: Io, end: End): void 
       using stop = stopSignals()
       end(await uninstall(options, io, stop.signal))
     })
+  for (const each of parent.commands) each.helpGroup('Commands:')
 }
 
 function namespaceName(text: string): string {
