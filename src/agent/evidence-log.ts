@@ -3,15 +3,15 @@
  * never changes. While the disk is full, lines are kept in memory and written later. `noRoom` tells the recorder to
  * stop before the evidence fills the disk or the memory, and the evidence then contains a gap.
  */
-import { createReadStream, openSync, closeSync } from 'node:fs'
+import { createReadStream, openSync, closeSync, fstatSync } from 'node:fs'
 import { createInterface } from 'node:readline'
 import { Readable } from 'node:stream'
 import { openPatientFile } from '../disk/index.ts'
+import { ARCHIVE_MODE } from '../engines/run-archive.ts'
 import { HalabError } from '../errors.ts'
 import type { Evidence, Observation } from '../wire/evidence.ts'
 import type { LabClock } from './clock.ts'
 import { LIMITS } from './limits.ts'
-import { ARCHIVE_MODE } from './run-archive.ts'
 import { noRoomFor } from './unwritten.ts'
 
 export interface EvidenceLog extends Disposable {
@@ -34,8 +34,13 @@ export interface EvidenceLog extends Disposable {
   nextEpoch(): number
 }
 
-export function openEvidenceLog(path: string, clock: LabClock): EvidenceLog {
+/** The last line of a log that another agent has written. */
+export type LogEnd = Pick<Evidence, 'n' | 'epoch'>
+
+/** With `after`, the log continues the file in the next epoch. */
+export function openEvidenceLog(path: string, clock: LabClock, after?: LogEnd): EvidenceLog {
   const descriptor = openSync(path, 'a', ARCHIVE_MODE)
+  const earlierBytes = after ? fstatSync(descriptor).size : 0
   const followers = new Set<(line: Evidence) => void>()
   /** The first and the last of the lines that were dropped and will be missing from the archive. */
   let dropped: readonly [first: Evidence, last: Evidence] | undefined
@@ -45,12 +50,12 @@ export function openEvidenceLog(path: string, clock: LabClock): EvidenceLog {
     inPlaceOfDropped: () => (dropped ? textOf(gapOf(dropped)) : Buffer.alloc(0)),
   })
   let timer: NodeJS.Timeout | undefined
-  let n = 0
-  let epoch = 1
+  let n = after?.n ?? 0
+  let epoch = (after?.epoch ?? 0) + 1
   let complained = false
   /** Byte offsets of some lines in the file. With them, the newest lines can be read without reading the whole file. */
   const marks: { n: number; byte: number }[] = []
-  const bytes = () => file.writtenBytes + file.waitingBytes
+  const bytes = () => earlierBytes + file.writtenBytes + file.waitingBytes
 
   const flush = () => {
     clearTimeout(timer)
@@ -63,7 +68,7 @@ export function openEvidenceLog(path: string, clock: LabClock): EvidenceLog {
 
   async function* contents(from: number): AsyncIterable<Buffer> {
     const unwritten = file.waiting
-    const bytesOnDisk = file.writtenBytes
+    const bytesOnDisk = earlierBytes + file.writtenBytes
     const isOnDisk = ({ n: first, byte }: (typeof marks)[number]) =>
       first <= from && byte < bytesOnDisk
     const start = marks.findLast(isOnDisk)?.byte ?? 0

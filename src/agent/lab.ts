@@ -1,6 +1,7 @@
 /** One running lab: its cluster, evidence, verdicts and state. */
 import { HalabError } from '../errors.ts'
 import { markClaimed } from '../engines/claimed.ts'
+import { openRunArchive } from '../engines/run-archive.ts'
 import type { RunFile } from '../engines/runs.ts'
 import { COURSE_COPY } from '../engines/course-copy.ts'
 import { paths } from '../engines/namespaces/paths.ts'
@@ -32,12 +33,14 @@ import { untilReady, untilUsable } from './boot/ready.ts'
 import { until } from './boot/conditions.ts'
 import { labClock, type LabClock } from './clock.ts'
 import { type Direction, nothingToStart, startDirector } from './director.ts'
+import { readEarlierPod } from './earlier-pod.ts'
 import { endpointWriter } from './endpoint-writer.ts'
 import { engineIo } from './engine-io.ts'
 import { openEvidenceLog, type EvidenceLog } from './evidence-log.ts'
 import { injectFault, refusePlugInVain } from './faults.ts'
 import { LIMITS } from './limits.ts'
 import { liveQuery } from './live-query.ts'
+import { createNotice, type Notice } from './notice.ts'
 import { startRecorder, type Recorder } from './recorder/index.ts'
 import { isIdle } from './idle.ts'
 import { createPrewarmedState, type PrewarmedState } from './prewarmed.ts'
@@ -46,7 +49,6 @@ import { createPauser, type LabPauser, type PauseReason } from './pause-resume.t
 import { createStatus, type Status } from './status.ts'
 import { pauseCluster, type PausedCluster } from './pause-cluster.ts'
 import { createRootPower } from './root-power.ts'
-import { openRunArchive } from './run-archive.ts'
 import { setupContext } from './setup-context.ts'
 import { createTerminals, type Terminals } from './terminals.ts'
 import { createUnwritten } from './unwritten.ts'
@@ -106,7 +108,8 @@ export async function openLab(run: RunFile & { lab: string }, files: FilesMaker)
   const { spec, grader } = await loadLab(courseOf(run), run.lab)
   // Keep a copy of the golden snapshot for resets, because the cache may be emptied while the lab is running.
   await booterOf(run.engine).keep(run.goldenKey)
-  const log = openEvidenceLog(`${paths.archive}/evidence.jsonl`, clock)
+  const earlier = run.earlier && (await readEarlierPod(paths.archive, spec.tasks))
+  const log = openEvidenceLog(`${paths.archive}/evidence.jsonl`, clock, earlier?.log)
   const nodes = layout(spec.topology)
   const lab = new RunningLab({ run, spec, clock, log, nodes, files })
   lab.grading = createGradingSession({
@@ -121,6 +124,7 @@ export async function openLab(run: RunFile & { lab: string }, files: FilesMaker)
       now: () => Math.round(clock.now()),
     },
     run: { name: run.name, engine: run.engine },
+    kept: earlier?.score,
     record: (observation) => void log.append(observation),
   })
   lab.begin()
@@ -159,6 +163,7 @@ class RunningLab implements Lab {
   readonly #unwritten = createUnwritten(() => this.log.error ?? this.#archive.error)
   readonly #over = new AbortController()
   readonly #idleMs: number
+  readonly #notice: Notice
   readonly #status: Status
   readonly #pauser: LabPauser
   #recorder: Recorder | undefined
@@ -180,6 +185,7 @@ class RunningLab implements Lab {
     this.#files = files
     this.pool = run.pool && createPrewarmedState(LIMITS.poolTieMs, () => markClaimed(paths.run))
     this.#idleMs = (run.idleMinutes ?? 0) * 60_000
+    this.#notice = createNotice(run.earlier?.notice)
     this.history = createHistory({
       nodes,
       probes: (spec.probes ?? []).map(({ name }) => name),
@@ -193,6 +199,7 @@ class RunningLab implements Lab {
       record: (observation) => void log.append(observation),
       more: () => ({
         unwritten: this.#unwritten.now,
+        ...(this.#notice.now && { notice: this.#notice.now }),
         ...(this.#direction?.covered && { covered: this.#direction.covered }),
         ...(this.#pauser.paused && { paused: this.#pauser.paused }),
         ...(this.pool && { pool: this.pool.summary }),
@@ -226,9 +233,11 @@ class RunningLab implements Lab {
   begin(): void {
     const mapBeat = setInterval(() => this.#events.publishMap(), LIMITS.mapEveryMs)
     const gradeBeat = setInterval(() => void this.#grade(), LIMITS.gradeEveryMs)
-    const diskBeat = setInterval(() => {
-      if (this.#unwritten.hasChanged()) this.#status.tell()
-    }, LIMITS.archiveRetryMs)
+    const messageBeat = setInterval(() => {
+      const isInUse = this.#status.state === 'ready' && this.presence.attached > 0
+      const hasEnded = isInUse && this.#notice.shown(LIMITS.messagesEveryMs)
+      if (this.#unwritten.hasChanged() || hasEnded) this.#status.tell()
+    }, LIMITS.messagesEveryMs)
     const idleBeat = setInterval(
       () =>
         void this.#pauser.pauseIfIdle().catch((error: unknown) => console.error('idle:', error)),
@@ -237,7 +246,7 @@ class RunningLab implements Lab {
     this.#over.signal.addEventListener('abort', () => {
       clearInterval(mapBeat)
       clearInterval(gradeBeat)
-      clearInterval(diskBeat)
+      clearInterval(messageBeat)
       clearInterval(idleBeat)
     })
     this.#status.to('booting')

@@ -70,10 +70,12 @@ export const LIMITS = {
    */
   evidenceWaitingBytes: 32 << 20,
   /**
-   * Pause between two attempts to write to a full disk. It is short, because a learner who has freed disk space wants
-   * to see whether that helped.
+   * How often the lab checks whether its messages to the learner have changed. This is short, because a learner who has
+   * freed disk space wants to see whether that helped.
    */
-  archiveRetryMs: 1000,
+  messagesEveryMs: 1000,
+  /** For how long a notice is shown while the lab is ready and in use. This is enough to notice it and to read it. */
+  noticeMs: 120_000,
   /** How often tasks are graded, and how often the map is checked for changes. */
   gradeEveryMs: 1000,
   mapEveryMs: 100,

@@ -14,8 +14,8 @@ export interface Presence {
 export function createPresence(now: () => number = () => performance.now()): Presence {
   let attached = 0
   let lastMs = now()
-  // The server that keeps a prewarmed lab does not count as a user.
-  const counts = (client: ClientName) => client !== 'pool'
+  // Neither the server that keeps a prewarmed lab nor the relay that copies the evidence counts as a user.
+  const counts = (client: ClientName) => client !== 'pool' && client !== 'relay'
   return {
     attach(client) {
       if (!counts(client)) return () => undefined

@@ -2,6 +2,7 @@ import { describe, expect, it, vi } from 'vitest'
 import { answerIs, number } from './answers.ts'
 import { createEvidenceLog } from './evidence-log.fixture.ts'
 import { type Grader, type TaskCheck, defineGrader, grade } from './grader.ts'
+import type { KeptScore } from './kept-score.ts'
 import type { LabSpec, TaskSpec } from './labs/lab-definition.ts'
 import { defineLab } from './labs/load.ts'
 import { type GradingSession, createGradingSession } from './session.ts'
@@ -39,14 +40,15 @@ function setUp(tasks: Record<string, TaskCheck>, kind: TaskSpec['kind'] = 'do') 
     },
     now: () => now,
   }
-  const open = () =>
+  const open = (kept?: KeptScore) =>
     createGradingSession({
+      kept,
       grader,
       context,
       run: { name: 'sample-abcd', engine: 'namespaces' },
       record: (observation) => void log.write(now, observation),
     })
-  return { log, grader, context, session: open(), pass: (ms: number) => (now += ms) }
+  return { log, grader, context, open, session: open(), pass: (ms: number) => (now += ms) }
 }
 
 const verdicts = (log: ReturnType<typeof createEvidenceLog>) =>
@@ -364,4 +366,23 @@ describe('a session', () => {
       code: 'lab-not-ready',
     })
   })
+})
+
+it('keeps the points from a lost Pod in every mode, until the learner resets the lab', async () => {
+  const notYet = () => fail('not-yet', 'Not yet.')
+  const { log, open } = setUp({ level: { mode: 'level', check: notYet }, partly: notYet })
+  log.write(0, { kind: 'lab', state: 'ready' })
+  const session = open({
+    epoch: log.history.epoch,
+    tasks: new Map([
+      ['level', { verdict: pass('Done.'), points: 2, attempts: 3, hints: 1 }],
+      ['partly', { verdict: fail('half', 'Half done.'), points: 1, attempts: 0, hints: 0 }],
+    ]),
+  })
+  expect((await session.evaluate()).tasks).toMatchObject([
+    { status: 'pass', points: 2, attempts: 3, hints: 1 },
+    { status: 'fail', code: 'not-yet', points: 1 },
+  ])
+  log.reset(1000)
+  expect(session.results()).toMatchObject({ score: 0, tasks: [{ attempts: 3 }, {}] })
 })

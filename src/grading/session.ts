@@ -3,6 +3,7 @@ import { didYouMean } from '../nearest.ts'
 import type { AnswerObservation, VerdictObservation } from '../wire/evidence.ts'
 import type { Hint, Results, TaskResult } from '../wire/results.ts'
 import { type RunContext, type Grader, emptyMemory, grade } from './grader.ts'
+import { atLeast, type KeptScore, type KeptTask } from './kept-score.ts'
 import type { TaskSpec } from './labs/lab-definition.ts'
 import { isEmptyAnswer } from './answers.ts'
 import type { Verdict } from './verdict.ts'
@@ -19,6 +20,8 @@ export interface GradingSessionOptions {
   readonly grader: Grader
   readonly context: RunContext
   readonly run: { readonly name: string; readonly engine: string }
+  /** Set if the run has lost a Pod. */
+  readonly kept?: KeptScore | undefined
   /** Writes to the evidence log; the line must be in `context.history` when this returns. */
   record(observation: AnswerObservation | VerdictObservation): void
 }
@@ -64,19 +67,24 @@ interface TaskState {
  * Creates the object that grades the tasks of one run, and stores their results: verdicts by mode, attempts and hints.
  */
 export function createGradingSession(options: GradingSessionOptions): GradingSession {
-  const { grader, context, record } = options
+  const { grader, context, record, kept } = options
   const { spec, history } = context
   let epoch = history.epoch
-  const states = new Map(spec.tasks.map(({ id }) => [id, fresh()]))
+  const states = new Map(spec.tasks.map(({ id }) => [id, fresh(id)]))
   let queue: Promise<unknown> = Promise.resolve()
   let waiting: Promise<Results> | null = null
   let memory = emptyMemory()
 
-  function fresh(): TaskState {
-    const score = initialTaskScore()
+  function keptOf(task: string): KeptTask | undefined {
+    return kept?.epoch === epoch ? kept.tasks.get(task) : undefined
+  }
+
+  function fresh(task: string): TaskState {
+    const score = atLeast(initialTaskScore(), keptOf(task))
+    const attempts = kept?.tasks.get(task)?.attempts ?? 0
     return {
       ...{ score, latest: score.verdict, told: 0, at: new Date().toISOString() },
-      counts: { attempts: 0, shown: {} },
+      counts: { attempts, shown: {} },
     }
   }
 
@@ -104,8 +112,8 @@ export function createGradingSession(options: GradingSessionOptions): GradingSes
     if (history.epoch === epoch) return
     epoch = history.epoch
     memory = emptyMemory()
-    for (const state of states.values())
-      Object.assign(state, { score: initialTaskScore(), told: 0 })
+    for (const [id, state] of states)
+      Object.assign(state, { score: atLeast(initialTaskScore(), keptOf(id)), told: 0 })
   }
 
   async function gradeNow(tasks?: readonly string[]): Promise<Results> {
@@ -132,7 +140,7 @@ export function createGradingSession(options: GradingSessionOptions): GradingSes
     const before = state.score.verdict
     state.latest = verdict
     const task = { check: grader.tasks[id], max: maxOf(id) }
-    state.score = applyVerdict(state.score, verdict, task, context.now())
+    state.score = atLeast(applyVerdict(state.score, verdict, task, context.now()), keptOf(id))
     const { status, code, message, observed, expected } = state.score.verdict
     const same = before.status === status && before.code === code
     if (same && state.score.points === state.told) return
@@ -156,7 +164,9 @@ export function createGradingSession(options: GradingSessionOptions): GradingSes
     const { score, at, counts } = stateOf(task.id)
     const { status, code, message, evidence } = score.verdict
     const { points } = score
-    const hints = Object.values(counts.shown).reduce((sum, each) => sum + each, 0)
+    const shown = Object.values(counts.shown).reduce((sum, each) => sum + each, 0)
+    // After the loss of a Pod, hints begin with the first one again, which must not count twice.
+    const hints = Math.max(shown, kept?.tasks.get(task.id)?.hints ?? 0)
     return {
       id: task.id,
       status,

@@ -241,7 +241,7 @@ export interface FaultObservation {
  * of a packet filter. `from` contains the node itself if it cannot reach its own address.
  */
 export type SeenFault = 'stopped' | 'no-route' | 'no-answer'
-/** The names of all faults. This is the only run-time export of this file. */
+/** The names of all faults. */
 export const FAULTS = [
   'power-off',
   'power-on',
@@ -298,7 +298,9 @@ export interface CommandObservation {
   readonly exitCode: number | null
   readonly by: Actor | 'grader'
 }
-/** Something that a lab's director reports, such as the beginning of a game. */
+/** Topic of the note that a lab has lost its Pod. The line after it begins a reset that keeps the points. */
+export const LOST_TOPIC = 'pod-lost'
+/** Something that a lab's director reports, such as the beginning of a game, or that has happened to the lab's Pod. */
 export interface NoteObservation {
   readonly kind: 'note'
   /** A word by which the lab's grader finds the note. */

@@ -58,6 +58,9 @@ export interface NodeSummary {
   readonly address: string
 }
 
+/** The stage of a lab of the engine `pods` until the agent in its Pod answers. */
+export const POD_STAGE = 'pod'
+
 /** A running lab: `halab up --json`, and (without `ms`, `nodes`) a row of `halab ls`. */
 export interface RunSummary {
   readonly name: string
@@ -77,6 +80,8 @@ export interface RunSummary {
   readonly error?: ErrorBody
   /** Set while evidence and verdicts wait in memory because a full disk refuses them. Says why, and what to do. */
   readonly unwritten?: ErrorBody
+  /** Set while the learner should know what is happening to the lab's Pod, or that an earlier Pod was lost. */
+  readonly notice?: ErrorBody
   /** Set while the lab hides its map and its evidence from the learner: the sentence to show instead. */
   readonly covered?: string
   /** Set if a server started the lab in advance. It has no user until it is claimed. */

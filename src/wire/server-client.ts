@@ -9,6 +9,9 @@ import { buffer } from 'node:stream/consumers'
 import { errorIn, HalabError } from '../errors.ts'
 import { stateDir } from '../paths.ts'
 
+/** Where a server runs the labs of its classes: on its own machine, or as Pods of a cluster. */
+export type ServedEngine = 'namespaces' | 'pods'
+
 /** The content of `server.json` in the state folder. */
 export interface ServerFile {
   /** Link to the course, with a one-time token in its fragment. */
@@ -21,12 +24,15 @@ export interface ServerFile {
   readonly key: string
   /** Absolute path of the course's folder, unless the server serves halab's own course. */
   readonly course?: string
+  /** Absent in the file of an older server, which runs labs on its own machine. */
+  readonly engine?: ServedEngine
 }
 
 /** All methods throw the server's error, or `server-gone` if it does not answer. */
 export interface ServerClient {
   /** Absolute path of the course's folder, unless the server serves halab's own course. */
   readonly course?: string
+  readonly engine: ServedEngine
   get<T>(path: string): Promise<T>
   post<T>(path: string, body?: unknown): Promise<T>
   /** The answer as it is, to be saved as a file. */
@@ -53,6 +59,7 @@ export async function connectServer(state = stateDir()): Promise<ServerClient> {
   }
   return {
     course: file.course,
+    engine: file.engine ?? 'namespaces',
     get: async <T>(path: string) => parsed(await call('GET', path)) as T,
     post: async <T>(path: string, body: unknown = {}) =>
       parsed(await call('POST', path, body)) as T,

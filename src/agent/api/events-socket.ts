@@ -1,6 +1,7 @@
 /** Sends the whole state of the lab to a page, and then each change. */
 import type { WebSocket } from 'ws'
 import type { AgentEvent } from '../../wire/agent-api.ts'
+import type { ClientName } from '../../wire/agent-client.ts'
 import type { Lab } from '../lab.ts'
 
 /**
@@ -9,8 +10,10 @@ import type { Lab } from '../lab.ts'
  */
 const MAX_LAG_BYTES = 1 << 20
 
-export function serveEvents(lab: Lab, socket: WebSocket): void {
+export function serveEvents(lab: Lab, socket: WebSocket, client: ClientName): void {
   const send = (event: AgentEvent) => {
+    // The relay keeps only these two, and maps would be most of the traffic through the cluster's API server.
+    if (client === 'relay' && event.type !== 'run' && event.type !== 'results') return
     if (socket.readyState !== socket.OPEN) return
     if (socket.bufferedAmount > MAX_LAG_BYTES && event.type !== 'run') return
     socket.send(JSON.stringify(event))

@@ -34,6 +34,7 @@ const checkBody = z.strictObject({ tasks: z.array(z.string()).optional() })
 const answerBody = z.strictObject({ value: z.string().max(ANSWER_CHARS, ANSWER_TOO_LONG) })
 const startBody = z.strictObject({ words: z.array(z.string().max(100)).max(10) })
 const pauseBody = z.strictObject({ by: z.literal('class').optional() })
+const noteBody = z.strictObject({ topic: z.string().max(40), text: z.string().max(400) })
 const terminalBody = z.strictObject({ node: z.string() })
 const faultBody = z.strictObject({
   fault: z.enum(FAULTS),
@@ -80,6 +81,10 @@ export const routes: readonly Route[] = [
   // Only `halab verify` uses this route, to test graders. The server does not forward it, and the `lab` command on a
   // node may not call it.
   route('POST', '/v1/cut', HOST, async ({ lab }) => (await lab.cutLinks(), stateOf(lab))),
+  // The memory guard of a lab's Pod reports here what it has killed.
+  route('POST', '/v1/notes', HOST, ({ lab, body }) =>
+    lab.log.append({ kind: 'note', ...parse(noteBody, body) }),
+  ),
   route('POST', '/v1/end', HOST, ({ lab }) => ({ name: lab.run.name, state: 'ended' })),
   route('GET', '/v1/terminals', HOST, ({ lab }) => lab.terminals.list()),
   route('POST', '/v1/terminals', HOST, async ({ lab, body }) => {

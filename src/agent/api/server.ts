@@ -161,9 +161,10 @@ function serveSockets(lab: Lab, server: Server): void {
     const pathname = URL.parse(request.url ?? '/', 'http://agent')?.pathname
     sockets.handleUpgrade(request, socket, head, (opened) => {
       opened.on('error', () => undefined)
-      opened.once('close', lab.presence.attach(clientOf(request, 'host')))
+      const client = clientOf(request, 'host')
+      opened.once('close', lab.presence.attach(client))
       const terminal = /^\/v1\/terminals\/([a-z0-9-]+)$/.exec(pathname ?? '')?.[1]
-      if (pathname === '/v1/events') serveEvents(lab, opened)
+      if (pathname === '/v1/events') serveEvents(lab, opened, client)
       else if (pathname === '/v1/exec') serveExec(lab, opened)
       else if (terminal) serveTerminal(lab, terminal, request, opened)
       else opened.close(4404, 'unknown path')

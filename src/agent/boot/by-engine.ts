@@ -4,7 +4,6 @@ import { namespacesEngine } from '../../engines/namespaces/index.ts'
 import { paths } from '../../engines/namespaces/paths.ts'
 import type { EngineIo } from '../../engines/types.ts'
 import type { ClusterSpec } from '../../cluster/index.ts'
-import { HalabError } from '../../errors.ts'
 import type { Addon } from '../../wire/addons.ts'
 import type { EngineName } from '../../wire/lab.ts'
 import { bootCluster, type BootedCluster, type ChangePower } from './boot.ts'
@@ -35,20 +34,24 @@ export interface Booter {
 
 const GOLDEN_COPY = `${paths.lab}/golden.db`
 
-const BOOTERS: Readonly<Partial<Record<EngineName, Booter>>> = {
-  namespaces: {
-    keep: (key) => copyFile(`${paths.golden}/${key}.db`, GOLDEN_COPY),
-    boot: ({ spec, addons, files, io, changePower }, signal) =>
-      bootCluster(
-        {
-          ...{ engine: namespacesEngine, spec, files, io, changePower, binaries: paths.binaries },
-          addons,
-          goldenPath: GOLDEN_COPY,
-          socketDir: paths.sockets,
-        },
-        signal,
-      ),
-  },
+const IN_NAMESPACES: Booter = {
+  keep: (key) => copyFile(`${paths.golden}/${key}.db`, GOLDEN_COPY),
+  boot: ({ spec, addons, files, io, changePower }, signal) =>
+    bootCluster(
+      {
+        ...{ engine: namespacesEngine, spec, files, io, changePower, binaries: paths.binaries },
+        addons,
+        goldenPath: GOLDEN_COPY,
+        socketDir: paths.sockets,
+      },
+      signal,
+    ),
+}
+
+const BOOTERS: Readonly<Record<EngineName, Booter>> = {
+  namespaces: IN_NAMESPACES,
+  // The agent of such a lab is already in the Pod.
+  pods: IN_NAMESPACES,
   kind: {
     keep: async () => undefined,
     async boot({ lab, spec, files, io }, signal) {
@@ -63,9 +66,4 @@ const BOOTERS: Readonly<Partial<Record<EngineName, Booter>>> = {
   },
 }
 
-/** Throws `unknown-engine`. */
-export function booterOf(engine: EngineName): Booter {
-  const booter = BOOTERS[engine]
-  if (booter) return booter
-  throw new HalabError('unknown-engine', `engine ${engine} is not available`)
-}
+export const booterOf = (engine: EngineName): Booter => BOOTERS[engine]

@@ -60,9 +60,14 @@ export function mistakeText({ file, line, column, path, message }: AuthorMistake
   return [place, ...(path ? [path] : []), message].join(': ')
 }
 
+/** A Pod runs the engine `namespaces`, so labs need not name `pods`. */
+export const runsOn = ({ engines }: LabSpec, engine: EngineName): boolean =>
+  engines.includes(engine) || (engine === 'pods' && engines.includes('namespaces'))
+
 /** Throws `bad-engine` if the lab does not run on this engine. The error contains the reason if the lab gives one. */
-export function requireEngine({ id, engines, notOn }: LabSpec, engine: EngineName): void {
-  if (engines.includes(engine)) return
+export function requireEngine(spec: LabSpec, engine: EngineName): void {
+  if (runsOn(spec, engine)) return
+  const { id, engines, notOn } = spec
   const why = notOn?.[engine]
   throw new HalabError(
     'bad-engine',

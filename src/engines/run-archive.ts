@@ -2,10 +2,9 @@
  * Writes the files of a run that are kept besides its evidence: its summary and the last verdicts. While the disk is
  * full, the files keep their previous content. The new content is written once there is room.
  */
-import { replaceFile } from '../disk/index.ts'
+import { DISK_LIMITS, replaceFile } from '../disk/index.ts'
 import type { RunSummary } from '../wire/lab.ts'
 import type { Results } from '../wire/results.ts'
-import { LIMITS } from './limits.ts'
 
 /**
  * Mode of all files in an archive. The group can read them, because it is the user's if the lab has a uid of its own.
@@ -52,8 +51,7 @@ export function openRunArchive(folder: string): RunArchive {
     clearTimeout(timer)
     writing ??= write().finally(() => {
       writing = undefined
-      if (waiting.size > 0)
-        timer = setTimeout(() => void flush(), error ? LIMITS.archiveRetryMs : 0)
+      if (waiting.size > 0) timer = setTimeout(() => void flush(), error ? DISK_LIMITS.retryMs : 0)
     })
     return writing
   }
@@ -62,7 +60,7 @@ export function openRunArchive(folder: string): RunArchive {
     if (!error) void flush()
   }
   return {
-    keepRun: ({ unwritten: _passes, ...run }) => keep('run', run),
+    keepRun: ({ unwritten: _passes, notice: _passesToo, ...run }) => keep('run', run),
     keepResults: (results) => keep('results', results),
     get error() {
       return error
