@@ -42,6 +42,8 @@ export interface PrepareOptions {
 export async function prepare(purpose: Purpose, options: PrepareOptions = {}): Promise<void> {
   const { onProgress = progressPrinter(), signal, engine = 'namespaces' } = options
   const sets = purpose === 'test' ? SET_NAMES : (options.programs ?? [])
+  // The image of the Pods has everything that labs need.
+  if (engine === 'pods' && purpose === 'lab') return
   // Nodes see only the checkout, so the npm packages must be inside it. Check this before the programs are installed,
   // because that may take minutes.
   if (engine === 'namespaces') demandOwnModules(checkoutDir)

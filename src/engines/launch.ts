@@ -12,8 +12,9 @@ import type { EngineName } from '../wire/lab.ts'
 import { ensureKind } from './kind/kind-program.ts'
 import { removeOrphans } from './kind/reap.ts'
 import { requireRoom } from './machine.ts'
+import { startInCluster } from './pods/launch.ts'
 import { prepareLabs } from './prepare.ts'
-import { listRuns } from './runs.ts'
+import { listRuns, type RunFile } from './runs.ts'
 import { startAgent } from './start-agent.ts'
 
 export interface LaunchRequest {
@@ -52,31 +53,29 @@ export async function launchRun(
   const engine = request.engine ?? 'namespaces'
   const idleMinutes = idleMinutesFrom(process.env['HALAB_IDLE_MINUTES'])
   await requireRoom(engine)
-  await resolveSets(request.programs, { signal })
+  if (engine !== 'pods') await resolveSets(request.programs, { signal })
   if (engine === 'kind') await ensureKind(signal)
-  // Prepare the golden snapshot and the compile cache only for this engine, because a kind cluster uses neither of
-  // them.
+  // Prepare the golden snapshot and the compile cache only for this engine. A kind cluster uses neither of them, and
+  // the image of a Pod has its own.
   if (engine === 'namespaces') await prepareLabs(request, signal)
   const { course = checkoutDir } = request
   const name = request.name ?? freshName(request.lab)
-  return startAgent(
-    {
-      name,
-      lab: request.lab,
-      ...(course !== checkoutDir && { course }),
-      engine,
-      seed: request.seed ?? Math.floor(Math.random() * 2 ** 31),
-      // In the evidence, `ms` 0 is the time when the user requested the lab, even if the preparation took long.
-      startedAt: new Date(Date.now() - msSince(beganNs)).toISOString(),
-      beganNs: String(beganNs),
-      goldenKey: goldenKey(request.programs),
-      idleMinutes,
-      programs: request.programs,
-      ...(request.pool && { pool: true }),
-      ...(request.inClass && { inClass: true }),
-    },
-    signal,
-  )
+  const run: RunFile = {
+    name,
+    lab: request.lab,
+    ...(course !== checkoutDir && { course }),
+    engine,
+    seed: request.seed ?? Math.floor(Math.random() * 2 ** 31),
+    // In the evidence, `ms` 0 is the time when the user requested the lab, even if the preparation took long.
+    startedAt: new Date(Date.now() - msSince(beganNs)).toISOString(),
+    beganNs: String(beganNs),
+    goldenKey: goldenKey(request.programs),
+    idleMinutes,
+    programs: request.programs,
+    ...(request.pool && { pool: true }),
+    ...(request.inClass && { inClass: true }),
+  }
+  return engine === 'pods' ? startInCluster(run, request.onStep, signal) : startAgent(run, signal)
 }
 
 function msSince(ns: bigint): number {

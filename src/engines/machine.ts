@@ -48,16 +48,13 @@ export async function engineSupportOf(engine: EngineName): Promise<EngineListing
 }
 
 /**
- * Checks whether this machine can run another lab now. Throws `unknown-engine`, `userns-forbidden`, `no-memory`,
- * `disk-full`, each with a hint.
+ * Checks whether this machine can run another lab now. Throws `userns-forbidden`, `no-memory`, `disk-full`,
+ * each with a hint.
  */
 export async function requireRoom(engine: EngineName): Promise<void> {
   const needs = NEEDS[engine]
-  if (!needs) {
-    throw new HalabError('unknown-engine', `engine ${engine} is not available`, {
-      hint: `use --engine ${Object.keys(NEEDS).join(' or ')}`,
-    })
-  }
+  // A lab that runs as a Pod takes only the disk space for its archive here.
+  if (!needs) return requireDisk()
   const [{ missing }] = await Promise.all([needs.support(), requireDisk()])
   const [first] = missing
   if (first) throw new HalabError(first.code, first.message, { hint: first.hint })

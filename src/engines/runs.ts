@@ -1,13 +1,17 @@
 /** Labs that are running on this machine, found by their folders below the runtime dir. */
+import { existsSync } from 'node:fs'
 import { readdir, readFile, rm, stat, utimes } from 'node:fs/promises'
 import { join } from 'node:path'
-import { HalabError, isHalabError } from '../errors.ts'
+import { type ErrorBody, HalabError, isHalabError } from '../errors.ts'
 import { runtimeDir, stateDir } from '../paths.ts'
 import { isClaimed } from './claimed.ts'
 import { removeLab } from './kind/reap.ts'
 import { removeGroup } from './namespaces/control-group.ts'
 import { takeBack } from './namespaces/lab-user.ts'
 import { requireOwnFolder } from './own-folder.ts'
+import type { ClusterPlace } from './pods/place.ts'
+import { wakeRelay } from './pods/wake-relay.ts'
+import { accepts } from './socket-accepts.ts'
 import type { ProgramSet } from '../wire/addons.ts'
 import { agentClient, type AgentClient, type ClientName } from '../wire/agent-client.ts'
 import type { RunSummary } from '../wire/lab.ts'
@@ -40,6 +44,11 @@ export interface RunFile {
   readonly pool?: true
   /** Set if the lab has stricter limits, because other learners use this machine, too. */
   readonly inClass?: true
+  /** Both are set if the lab runs in a cluster, and the relay serves it here. `archive` is the folder for its copy. */
+  readonly cluster?: ClusterPlace
+  readonly archive?: string
+  /** Set in a Pod that replaces a lost one. `folder` has the archive so far, and `notice` tells the learner. */
+  readonly earlier?: { readonly folder: string; readonly notice: ErrorBody }
 }
 
 /**
@@ -64,7 +73,7 @@ export async function connectRun(name: string, client: ClientName = 'cli'): Prom
   await requireSafeRuntime()
   if (NAME_PATTERN.test(name)) {
     const agent = agentClient(runSocket(name), client)
-    if ((await summaryOf(agent, CONNECT_TIMEOUT_MS)) !== undefined) return agent
+    if ((await summaryOf(name, agent, CONNECT_TIMEOUT_MS)) !== undefined) return agent
   }
   const names = (await listRuns()).map((run) => run.name)
   if (names.includes(name)) {
@@ -103,9 +112,10 @@ async function inspect(name: string): Promise<RunSummary | undefined> {
   const run = await readRunFile(name)
   // Do not ask an agent that only prepares files for other labs, because it is not a lab and does not answer `/v1/run`.
   const prepares = run !== undefined && run.lab === undefined
-  const summary = prepares ? undefined : await summaryOf(agentClient(runSocket(name)))
+  const summary = prepares ? undefined : await listed(name, run)
   if (summary) return summary
-  if (await isLive(name)) {
+  // Only the relay removes the folder of a lab in a cluster, after it has deleted the lab's Job.
+  if (run?.cluster !== undefined ? existsSync(runFolder(name)) : await isLive(name)) {
     // Report the lab as starting if its agent does not answer. The agent has not opened its socket yet, or is too busy.
     return run?.lab === undefined ? undefined : starting(run, run.lab)
   }
@@ -117,6 +127,14 @@ async function inspect(name: string): Promise<RunSummary | undefined> {
   return undefined
 }
 
+/** Whatever one Pod answers, the list of all labs must work, and no lab may appear as another. */
+async function listed(name: string, run: RunFile | undefined): Promise<RunSummary | undefined> {
+  const asked = summaryOf(name, agentClient(runSocket(name)))
+  if (!run?.cluster) return asked
+  const summary = await asked.catch(() => undefined)
+  return summary && { ...summary, name, lab: run.lab ?? '', startedAt: run.startedAt }
+}
+
 export async function readRunFile(name: string): Promise<RunFile | undefined> {
   try {
     return JSON.parse(await readFile(join(runFolder(name), 'run.json'), 'utf8')) as RunFile
@@ -125,7 +143,8 @@ export async function readRunFile(name: string): Promise<RunFile | undefined> {
   }
 }
 
-function starting(run: RunFile, lab: string): RunSummary {
+/** The summary of a lab whose agent has not answered yet. */
+export function starting(run: RunFile, lab: string): RunSummary {
   return {
     name: run.name,
     lab,
@@ -144,10 +163,19 @@ function starting(run: RunFile, lab: string): RunSummary {
   }
 }
 
+/** Starts the relay again if the lab runs in a cluster, and the relay was killed. */
 async function summaryOf(
+  name: string,
   agent: AgentClient,
   timeoutMs = ANSWER_TIMEOUT_MS,
 ): Promise<RunSummary | undefined> {
+  const summary = await ask(agent, timeoutMs)
+  if (summary || !(await readRunFile(name))?.cluster || (await accepts(runSocket(name))))
+    return summary
+  return (await wakeRelay(runSocket(name), timeoutMs)) ? ask(agent, timeoutMs) : undefined
+}
+
+async function ask(agent: AgentClient, timeoutMs: number): Promise<RunSummary | undefined> {
   try {
     return await agent.get<RunSummary>('/v1/run', AbortSignal.timeout(timeoutMs))
   } catch (error) {

@@ -1,10 +1,9 @@
 /** Starts a lab's agent and waits until its socket answers; also ends labs. */
-import { chmod, mkdir, rm, writeFile } from 'node:fs/promises'
+import { chmod, cp, mkdir, rm, writeFile } from 'node:fs/promises'
 import { existsSync } from 'node:fs'
-import { connect } from 'node:net'
 import { join } from 'node:path'
 import { HalabError } from '../errors.ts'
-import { poll } from '../polling.ts'
+import { pause, poll } from '../polling.ts'
 import { binDir, setFolders } from '../toolchain/index.ts'
 import { agentClient, type AgentClient } from '../wire/agent-client.ts'
 import { copyCourse } from './course-copy.ts'
@@ -14,17 +13,20 @@ import { removeLab } from './kind/reap.ts'
 import { removeGroup } from './namespaces/control-group.ts'
 import { takeBack } from './namespaces/lab-user.ts'
 import { launchInNamespaces } from './namespaces/launch.ts'
+import { LIMITS as POD_LIMITS } from './pods/limits.ts'
 import { compiledDir, goldenDir } from './prepared-places.ts'
 import { claimFolder, freshArchive } from './run-folders.ts'
 import {
   ANSWER_TIMEOUT_MS,
   heartbeat,
   listRuns,
+  readRunFile,
   runFolder,
   runSocket,
   watcherOf,
   type RunFile,
 } from './runs.ts'
+import { accepts } from './socket-accepts.ts'
 import { watchFolder } from './watch-folder.ts'
 
 /**
@@ -53,6 +55,11 @@ export async function startAgent(run: RunFile, signal?: AbortSignal): Promise<Ag
   try {
     await writeFile(join(folder, 'run.json'), JSON.stringify(run), { mode: 0o600 })
     if (run.course !== undefined) await copyCourse(run.course, folder)
+    if (run.earlier) {
+      await cp(run.earlier.folder, archive, { recursive: true })
+      // The agent may have another uid. Other users cannot enter the archive.
+      await chmod(join(archive, 'evidence.jsonl'), 0o666)
+    }
     const [golden, compiled] = [goldenDir(), await compiledDir()]
     for (const shared of [golden, compiled]) {
       await mkdir(shared, { recursive: true })
@@ -148,17 +155,6 @@ function socketAppears(
   })
 }
 
-/** Whether the agent accepts connections. This is checked, because the socket's file appears a moment earlier. */
-function accepts(path: string): Promise<boolean> {
-  return new Promise((resolve) => {
-    const socket = connect(path, () => {
-      socket.destroy()
-      resolve(true)
-    })
-    socket.on('error', () => resolve(false))
-  })
-}
-
 /**
  * Ends a lab in any state, and kills it if it has not ended after `patienceMs`. Resolves when nothing of it is left.
  */
@@ -172,7 +168,13 @@ export async function endRun(name: string, patienceMs = END_TIMEOUT_MS): Promise
       () => false,
     )
   })
-  const watcher = ended ? undefined : await watcherOf(name)
+  if (ended) return
+  if ((await readRunFile(name))?.cluster) {
+    // The relay deletes the Job of a lab whose folder is gone. The name is free once it has noticed that.
+    await rm(runFolder(name), { recursive: true, force: true })
+    return pause(2 * POD_LIMITS.folderEveryMs)
+  }
+  const watcher = await watcherOf(name)
   if (watcher === undefined) return
   killLab(watcher)
   await isGone(name, KILLED_TIMEOUT_MS)

@@ -3,7 +3,7 @@ import { endRun, launchRun } from '../../engines/launch.ts'
 import { HalabError } from '../../errors.ts'
 import { gateRun } from '../../grading/gate/index.ts'
 import type { Advice } from '../../grading/author/index.ts'
-import { loadLabs, mistakeText, requireEngine } from '../../grading/labs/load.ts'
+import { loadLabs, mistakeText, requireEngine, runsOn } from '../../grading/labs/load.ts'
 import type { LoadedLab } from '../../grading/labs/loaded-lab.ts'
 import {
   type BlockRow,
@@ -127,7 +127,7 @@ function onEngine(
     const spec = labs.find((each) => each.spec.id === lab)?.spec
     // A lesson whose lab is missing or broken is not left out. It reports the problem when it is run.
     if (spec && named) requireEngine(spec, engine)
-    return !spec || spec.engines.includes(engine)
+    return !spec || runsOn(spec, engine)
   })
 }
 

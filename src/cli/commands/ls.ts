@@ -1,5 +1,5 @@
 import { listRuns } from '../../engines/runs.ts'
-import type { RunSummary } from '../../wire/lab.ts'
+import { POD_STAGE, type RunSummary } from '../../wire/lab.ts'
 import { EXIT } from '../exit.ts'
 import { type Io, note, paint, print, printJson } from '../io.ts'
 import { table } from '../table.ts'
@@ -12,17 +12,19 @@ export async function ls(io: Io): Promise<number> {
   }
   if (runs.length === 0) note(io, 'No lab is running. `halab up LAB` starts one.')
   else print(io, table([heading(io), ...runs.map(row)]))
-  for (const { name, unwritten } of runs)
-    if (unwritten) note(io, `${name}: ${unwritten.message}\n  ${unwritten.hint ?? ''}`)
+  for (const { name, unwritten, notice, error, stage } of runs)
+    for (const each of [unwritten, notice, stage === POD_STAGE && error])
+      if (each) note(io, `${name}: ${each.message}${each.hint ? `\n  ${each.hint}` : ''}`)
   return EXIT.done
 }
 
 function listed(run: RunSummary) {
-  const { name, lab, engine, state, startedAt, memoryBytes, unwritten } = run
+  const { name, lab, engine, state, startedAt, memoryBytes, unwritten, notice } = run
   return {
     ...{ name, lab, engine, state, startedAt, memoryBytes },
     ...(isPool(run) && { pool: true }),
     ...(unwritten && { unwritten }),
+    ...(notice && { notice }),
   }
 }
 

@@ -3,6 +3,7 @@ import { endRun, launchRun } from '../../engines/launch.ts'
 import { HalabError, receivedError } from '../../errors.ts'
 import { loadLab, requireEngine } from '../../grading/labs/load.ts'
 import { checkoutDir } from '../../paths.ts'
+import { pause } from '../../polling.ts'
 import { progressPrinter } from '../../toolchain/index.ts'
 import { programsOf } from '../../wire/addons.ts'
 import type { AgentClient } from '../../wire/agent-client.ts'
@@ -21,6 +22,8 @@ export interface UpOptions extends ForCourse {
   readonly seed?: number
   readonly wait: 'usable' | 'ready'
 }
+
+const FOLLOW_AGAIN_MS = 250
 
 /** Starts a lab and waits for it. If `signal` aborts, it ends the lab and throws `interrupted`. */
 export async function up(options: UpOptions, io: Io, signal: AbortSignal): Promise<number> {
@@ -89,14 +92,20 @@ export async function untilState(
   /** Number of the first evidence line to read. Earlier lines belong to an earlier start. */
   from?: number,
 ): Promise<RunSummary> {
-  const lines = { follow: true, kind: 'lab', signal, ...(from !== undefined && { from }) } as const
-  for await (const line of agent.evidence(lines)) {
-    if (line.kind !== 'lab') continue
-    progress.stage(stageName(line), line.ms)
-    if (line.state === wait || line.state === 'ready') return agent.get<RunSummary>('/v1/run')
-    if (line.state === 'failed') throw await reasonOf(agent)
+  for (let next = from ?? 1; ; await pause(FOLLOW_AGAIN_MS, signal)) {
+    for await (const line of agent.evidence({ follow: true, kind: 'lab', from: next, signal })) {
+      if (line.kind !== 'lab') continue
+      next = line.n + 1
+      progress.stage(stageName(line), line.ms)
+      if (line.state === wait || line.state === 'ready') return agent.get<RunSummary>('/v1/run')
+      if (line.state === 'failed') throw await reasonOf(agent)
+    }
+    signal.throwIfAborted()
+    // The stream of a lab in a cluster also closes when the connection breaks, or when the lab gets another Pod.
+    const run = await agent.get<RunSummary>('/v1/run', signal).catch(() => undefined)
+    if (run?.engine !== 'pods' || run.state === 'ended') break
+    if (run.state === 'failed') throw await reasonOf(agent)
   }
-  signal.throwIfAborted()
   throw new HalabError('lab-ended', `the lab ended before it was ${wait}`)
 }
 

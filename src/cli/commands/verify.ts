@@ -19,7 +19,7 @@ import {
   wholePlan,
   wrongAttemptsOf,
 } from '../../grading/gate/index.ts'
-import { labError, loadLab, loadLabs, requireEngine } from '../../grading/labs/load.ts'
+import { labError, loadLab, loadLabs, requireEngine, runsOn } from '../../grading/labs/load.ts'
 import { HalabError } from '../../errors.ts'
 import { checkoutDir, stateDir } from '../../paths.ts'
 import type { EngineName } from '../../wire/lab.ts'
@@ -140,7 +140,7 @@ async function labsToVerify(
   }
   const { labs, broken } = await loadLabs(course)
   const [first] = broken
-  if (!first) return labs.filter(({ spec }) => spec.engines.includes(engine))
+  if (!first) return labs.filter(({ spec }) => runsOn(spec, engine))
   throw labError(first)
 }
 

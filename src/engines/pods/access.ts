@@ -2,11 +2,12 @@
  * Access to the cluster in which labs run as Pods. Import this file with `import()`, because its library takes half a
  * second and 80 MB to load.
  */
-import { existsSync } from 'node:fs'
+import { existsSync, watchFile } from 'node:fs'
 import { homedir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { ApiException, BatchV1Api, CoreV1Api, KubeConfig } from '@kubernetes/client-node'
 import { HalabError, isHalabError } from '../../errors.ts'
+import { LIMITS } from './limits.ts'
 import type { ClusterPlace } from './place.ts'
 
 export interface ClusterAccess {
@@ -37,13 +38,31 @@ export function accessTo(place: ClusterPlace): ClusterAccess {
   }
 }
 
-function readKubeconfig({ kubeconfig }: ClusterPlace): KubeConfig {
+/** Like `accessTo`, for processes that outlast a token. When the user logs in again, they use the new credentials. */
+export function lastingAccessTo(place: ClusterPlace): ClusterAccess {
+  const access = accessTo(place)
+  for (const file of filesOf(place))
+    watchFile(file, { persistent: false, interval: LIMITS.kubeconfigEveryMs }, () => {
+      try {
+        const { users } = readKubeconfig(place)
+        if (users.length > 0) access.config.users = users
+      } catch {
+        // The file is being written. It will change again.
+      }
+    })
+  return access
+}
+
+const filesOf = ({ kubeconfig }: ClusterPlace): readonly string[] =>
+  kubeconfig?.split(delimiter) ?? [join(homedir(), '.kube/config')]
+
+function readKubeconfig(place: ClusterPlace): KubeConfig {
   const config = new KubeConfig()
-  const wanted = kubeconfig?.split(delimiter) ?? [join(homedir(), '.kube/config')]
+  const wanted = filesOf(place)
   const [first, ...others] = wanted.filter((file) => existsSync(file))
   const hint = 'Set KUBECONFIG to the file with which kubectl reaches your cluster.'
   if (first === undefined) {
-    if (kubeconfig !== undefined || !process.env['KUBERNETES_SERVICE_HOST'])
+    if (place.kubeconfig !== undefined || !process.env['KUBERNETES_SERVICE_HOST'])
       throw new HalabError('no-cluster', `there is no kubeconfig at ${wanted.join(', ')}`, { hint })
     config.loadFromCluster()
     return config
@@ -72,7 +91,9 @@ export function refusalStatus(error: unknown): number | undefined {
 export function clusterError(error: unknown, what: string): HalabError {
   if (isHalabError(error)) return error
   if (error instanceof ApiException) {
-    return new HalabError('cluster-refused', `halab could not ${what}: ${statusMessage(error)}`, {
+    // An API server that is busy or starting will accept the same request later.
+    const code = error.code === 429 || error.code >= 500 ? 'cluster-unreachable' : 'cluster-refused'
+    return new HalabError(code, `halab could not ${what}: ${statusMessage(error)}`, {
       hint: '`halab cluster check` says what is missing.',
       cause: error,
     })
