@@ -8,6 +8,7 @@ import { positiveNumber, wholeNumber } from './arguments.ts'
 import { endTime, rosterColumns, seatNumbers } from './class-arguments.ts'
 import type { OpenOptions } from './commands/class/open.ts'
 import { courseOption } from './course-option.ts'
+import { servedEngineOption } from './engine-option.ts'
 import {
   CLASS_HELP,
   CLASS_LABS_HELP,
@@ -67,6 +68,7 @@ function addOpening(add: AddCommand, io: Io, end: End): void {
       'open it even if the labs of all learners would run under the same user',
     )
     .addOption(courseOption('open it only if the server serves the course in this folder'))
+    .addOption(servedEngineOption('open it only if the server runs its labs with this engine'))
     .addHelpText('after', CLASS_OPEN_HELP)
     .action(async (title: string, options: Omit<OpenOptions, 'title'>) => {
       const { openClass } = await import('./commands/class/open.ts')

@@ -13,6 +13,7 @@ const USAGE_CODES: ReadonlySet<string> = new Set([
   'name-taken',
   'lab-exists',
   'other-course',
+  'other-engine',
   'course-too-large',
   'not-a-question',
   'not-a-terminal',

@@ -4,6 +4,7 @@ import packageFile from '../../package.json' with { type: 'json' }
 import { ANSWER_FORMS } from '../wire/answers.ts'
 import { FAULTS, type EvidenceKind } from '../wire/evidence.ts'
 import type { EngineName } from '../wire/lab.ts'
+import type { ServedEngine } from '../wire/server-client.ts'
 import type { AgentClient } from '../wire/agent-client.ts'
 import {
   type AddCommand,
@@ -19,6 +20,7 @@ import { addClassCommands } from './class-program.ts'
 import { addClusterCommands } from './cluster-program.ts'
 import { addLtiCommands } from './commands/lti/program.ts'
 import { courseOption, type ForCourse } from './course-option.ts'
+import { engineOption, servedEngineOption } from './engine-option.ts'
 import { demandCheckout } from './demand-checkout.ts'
 import { EVIDENCE_KINDS } from './evidence-kinds.ts'
 import { EXIT } from './exit.ts'
@@ -143,6 +145,7 @@ function addMachineCommands(command: AddCommand, io: Io, end: End): void {
     .option('--host <host>', 'address to listen on; by default this machine only')
     .option('--port <port>', 'port to listen on; by default 4321, or the next free one', portNumber)
     .option('--pool <n>', 'how many labs to boot in advance', wholeNumber)
+    .addOption(servedEngineOption('with pods, all labs run as Pods of your cluster'))
     .addOption(courseOption())
     .addHelpText('after', POOL_HELP)
     .action(async (options: ServeWords) => {
@@ -353,6 +356,7 @@ interface LessonsWords extends ForCourse {
   readonly minutes?: number
 }
 interface ServeWords extends ForCourse {
+  readonly engine?: ServedEngine
   readonly pool?: number
   readonly host?: string
   readonly port?: number
@@ -406,10 +410,4 @@ function addTaskCommands(command: AddCommand, io: Io, withRun: WithRun): void {
       const value = await givenAnswer(words, file)
       await withRun(name, (agent) => answer(agent, task, value, io))
     })
-}
-
-function engineOption(): Option {
-  return new Option('--engine <engine>', 'how the nodes are run')
-    .choices(['namespaces', 'kind', 'pods'])
-    .default('namespaces')
 }

@@ -7,6 +7,7 @@ import { freeMemoryBytes } from '../engines/launch.ts'
 import { checkoutDir, stateDir } from '../paths.ts'
 import type { OnProgress } from '../toolchain/index.ts'
 import type { Progress } from '../wire/server-api.ts'
+import type { ServedEngine } from '../wire/server-client.ts'
 import { exposure } from './addresses.ts'
 import { createApp } from './app.ts'
 import { responseHeaders } from './content-policy.ts'
@@ -40,6 +41,7 @@ import { createTickets } from './tickets.ts'
 import type { Access } from './people/access.ts'
 import { createUpgrade, socketRules } from './upgrade.ts'
 import type { Runs } from './runs.ts'
+import { runsOfCluster } from './runs-of-cluster.ts'
 import { runsOfMachine } from './runs-of-machine.ts'
 
 export type { OwnSeat } from './own-seat.ts'
@@ -62,6 +64,8 @@ export interface ServerOptions {
   readonly log?: Logger
   /** Access to the running labs. Default: the labs on this machine. */
   readonly runs?: Runs
+  /** With `pods`, all labs run as Pods of a cluster. Default: on this machine. */
+  readonly engine?: ServedEngine
   /** Number of labs to start in advance. Default: none. */
   readonly pool?: number
   /** The learner's seat in a class on another server. The course is reported to that class. */
@@ -111,9 +115,19 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
   const closing = new AbortController()
   const hasClass = () => classParts.classes.openClasses().length > 0
   const source = options.ownSeat?.programs
+  const { engine = 'namespaces' } = options
   const runs =
     options.runs ??
-    runsOfMachine({ root, shared: secure, closing: closing.signal, source, onProgress, hasClass })
+    (engine === 'pods'
+      ? runsOfCluster(root)
+      : runsOfMachine({
+          root,
+          shared: secure,
+          closing: closing.signal,
+          source,
+          onProgress,
+          hasClass,
+        }))
   const headers = await responseHeaders(dist)
   const pages = folder === undefined ? undefined : await pagesOf(folder, dist)
   const course = await readCourse(dist, pages)
@@ -136,7 +150,13 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
     options.onNextLink?.(urlWith(next))
   })
   const ownerKey = createOwnerKey()
-  const entrance = { port, address: localAddress(servers[0]), key: ownerKey.secret, course: folder }
+  const entrance = {
+    port,
+    address: localAddress(servers[0]),
+    key: ownerKey.secret,
+    course: folder,
+    engine,
+  }
   let unannounced: NodeJS.Timeout | undefined
   /**
    * Writes the new link to `server.json`. If the disk is full, the link is still printed, and the file is written as
@@ -183,7 +203,8 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
     runs,
     course,
     lesson,
-    freeBytes: freeMemoryBytes,
+    // A Pod takes no memory of this machine.
+    freeBytes: engine === 'pods' ? async () => Infinity : freeMemoryBytes,
     isOff: () => classParts.classLabs.isBusy,
     passed: () => known(({ passed }) => passed, []),
     warn,

@@ -18,6 +18,11 @@ const NOT_SHARED = {
   hint: 'Choose processes instead of containers as the nodes of the lab: processes are isolated from the server’s machine.',
 }
 
+const notInCluster = () =>
+  new HalabError('engine-not-offered', 'this server runs labs on its own machine', {
+    hint: 'To run them as Pods, start the server with `halab serve --engine pods`.',
+  })
+
 const notShared = () => new HalabError(NOT_SHARED.code, NOT_SHARED.message, NOT_SHARED)
 
 interface RunsOptions {
@@ -41,6 +46,7 @@ export function runsOfMachine(options: RunsOptions): Runs {
     installer,
     async launch(request, signal) {
       if (shared && request.engine === 'kind') throw notShared()
+      if (request.engine === 'pods') throw notInCluster()
       const programs = await setsOf(request.lab)
       await installer.demand(request)
       if (request.pool) {

@@ -1,12 +1,15 @@
 import type { AgentClient, ClientName } from '../wire/agent-client.ts'
 import type { EngineListing, RunSummary } from '../wire/lab.ts'
 import type { LaunchRequest } from '../engines/launch.ts'
+import type { ClusterRoom } from '../engines/pods/template.ts'
 import type { Installer } from './installation/index.ts'
 
 /** Access to running labs, which `src/engines` implements. */
 export interface Runs {
   /** Installs what labs need. Absent if they need nothing, like the labs of tests. */
   readonly installer?: Installer
+  /** Present if labs run as Pods of a cluster. Throws if the cluster does not answer. */
+  readonly roomInCluster?: () => Promise<ClusterRoom>
   /** Starts a lab, and resolves once its agent answers. */
   launch(request: LabRequest, signal?: AbortSignal): Promise<AgentClient>
   /** Lists all running labs or, with `only`, those with these names. */

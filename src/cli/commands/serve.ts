@@ -1,7 +1,10 @@
 import { outliveOutput } from '../../disk/index.ts'
 import { support } from '../../engines/namespaces/support.ts'
+import { support as clusterSupport } from '../../engines/pods/cluster.ts'
+import type { ErrorBody } from '../../errors.ts'
 import { poolSizeHere, startServer, type OwnSeat } from '../../server/index.ts'
 import { note as report, progressPrinter } from '../../toolchain/index.ts'
+import type { ServedEngine } from '../../wire/server-client.ts'
 import type { ForCourse } from '../course-option.ts'
 import { EXIT } from '../exit.ts'
 import { type Io, note, paint, print, printJson } from '../io.ts'
@@ -11,6 +14,7 @@ import { ensureSite } from '../site-build.ts'
 export interface ServeOptions extends ForCourse {
   readonly host?: string
   readonly port?: number
+  readonly engine?: ServedEngine
   /** Number of labs to start in advance. If absent, one lab is started if there is enough memory for it. */
   readonly pool?: number
   /** Set by `halab join`: the learner's seat in a class on another server. */
@@ -32,11 +36,9 @@ export async function serve(
   if (course !== undefined) await showAllMistakes(course, io)
   const onProgress = progressPrinter(io.stderr)
   await ensureSite({ onProgress, signal })
-  // Only Linux is checked here. On other systems, labs run in containers, and the page says what containers need.
-  const missing = process.platform === 'linux' ? (await support()).missing : []
-  // Missing packages are installed below.
-  const problem = missing.find(({ code }) => code !== 'missing-packages')
-  const pool = options.pool ?? (problem ? 0 : await poolSizeHere())
+  const isInCluster = options.engine === 'pods'
+  const problem = isInCluster ? (await clusterSupport()).missing[0] : await problemHere()
+  const pool = options.pool ?? (problem || isInCluster ? 0 : await poolSizeHere())
   const dim = (text: string): void => report(onProgress, paint(io.stderr, 'dim', text))
   const onNextLink = (url: string): void =>
     dim(`That link has been used. To open the course in another browser: ${url}`)
@@ -50,7 +52,11 @@ export async function serve(
     const { url, port } = server
     printJson(io, { url, port, pid: process.pid, ...(ownSeat && { person: ownSeat.person }) })
   } else {
-    if (problem) note(io, `Labs cannot start here: ${problem.message}\n  ${problem.hint ?? ''}`)
+    if (problem)
+      note(
+        io,
+        `Labs cannot start${isInCluster ? '' : ' here'}: ${problem.message}\n  ${problem.hint ?? ''}`,
+      )
     print(io, `The course is at ${paint(io.stdout, 'bold', server.url)}`)
     dim('Ctrl-C stops the server. Your labs keep running; `halab down --all` ends them.')
   }
@@ -58,6 +64,13 @@ export async function serve(
   await aborted(signal)
   await server.close()
   return EXIT.done
+}
+
+async function problemHere(): Promise<ErrorBody | undefined> {
+  // Only Linux is checked here. On other systems, labs run in containers, and the page says what containers need.
+  const missing = process.platform === 'linux' ? (await support()).missing : []
+  // The server installs missing packages.
+  return missing.find(({ code }) => code !== 'missing-packages')
 }
 
 function aborted(signal: AbortSignal): Promise<void> {

@@ -98,6 +98,7 @@ export function createClassParts(options: ClassOptions): ClassParts {
     }),
     ownMachines: createOwnMachines(classes),
     endWatch: (learner, watcher) => sockets.endWatch(watcher, learner),
-    requireSeparateLabs,
+    // Each Pod has a user namespace of its own.
+    requireSeparateLabs: options.runs.roomInCluster ? async () => undefined : requireSeparateLabs,
   }
 }

@@ -1,5 +1,6 @@
 /** Browsers of a class: they log in or join, send requests, and open WebSockets. */
 import { WebSocket } from 'ws'
+import { retry } from '../../polling.ts'
 import type { ClassState } from '../../wire/class-api.ts'
 import type { RunSummary } from '../../wire/lab.ts'
 
@@ -72,7 +73,11 @@ export interface Learner extends Visitor {
 export async function joinWithLab(origin: string, code: string, name: string): Promise<Learner> {
   const visitor = await enter(origin, '/api/join', { code, name })
   await visitor.api('PUT', '/api/progress/lessons/start%2Fwelcome', { state: 'seen' })
-  const run = await visitor.api<RunSummary>('POST', '/api/runs', { lab: 'tour' })
+  const run = await retry(
+    () => visitor.api<RunSummary>('POST', '/api/runs', { lab: 'tour' }),
+    (error) => (error as { code?: string }).code === 'lab-queued',
+    { everyMs: 500, timeoutMs: 120_000 },
+  )
   return { ...visitor, run: run.name }
 }
 

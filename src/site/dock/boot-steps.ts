@@ -1,9 +1,10 @@
 /** The stages of a starting lab, each with the time at which it was reached. */
 import { duration } from '../../duration.ts'
-import { endLab, startLab } from '../lab-state/actions.ts'
+import { POD_STAGE } from '../../wire/lab.ts'
+import { endLab, resetLab, startLab } from '../lab-state/actions.ts'
 import { button, el, setText } from '../elements/dom.ts'
 import { errorBlock } from '../elements/error-block.ts'
-import { type LabState, engineOf, isStarting } from '../lab-state/store.ts'
+import { type LabState, engineOf, isStarting, labState } from '../lab-state/store.ts'
 import { awaitedLabel, stageLabel } from '../lab-state/words.ts'
 
 export function bootSteps(): HTMLElement {
@@ -52,5 +53,7 @@ function step(words: string, time: string, state: 'done' | 'now' | 'failed'): HT
 }
 
 function retryButton(): HTMLElement {
-  return button('Start again', 'btn primary', () => void endLab().then(startLab))
+  // A lab that gets no Pod keeps its points if it is reset instead of ended.
+  const retry = () => (labState().run?.stage === POD_STAGE ? resetLab() : endLab().then(startLab))
+  return button('Start again', 'btn primary', () => void retry())
 }

@@ -32,23 +32,23 @@ export class LabStage extends HTMLElement {
   readonly #scene = el('div', { class: 'scene' })
   readonly #error = el('div', { class: 'error-box', role: 'alert' })
   /**
-   * Says that data cannot be written to the disk. This message is shown as long as the problem lasts, even after other
+   * Says that data cannot be written to the disk, or that the lab's Pod is lost. This message is shown as long as the problem lasts, even after other
    * errors were removed.
    */
-  readonly #unwritten = el('div', { class: 'error-box', role: 'alert' })
+  readonly #trouble = el('div', { class: 'error-box', role: 'alert' })
 
   connectedCallback() {
     if (this.#abort) return
     this.#abort = new AbortController()
     this.#error.hidden = true
-    this.#unwritten.hidden = true
-    this.replaceChildren(this.#error, this.#unwritten, this.#scene)
+    this.#trouble.hidden = true
+    this.replaceChildren(this.#error, this.#trouble, this.#scene)
     subscribe((state, before) => {
       if (state.error !== before.error) show(this.#error, state.error)
-      const unwritten = unwrittenOf(state)
+      const trouble = troubleOf(state)
       // The lab reports its state often, each time in a new object, so compare the messages.
-      if (unwritten?.message !== unwrittenOf(before)?.message || this.#unwritten.hidden)
-        show(this.#unwritten, unwritten)
+      if (trouble?.message !== troubleOf(before)?.message || this.#trouble.hidden)
+        show(this.#trouble, trouble)
       this.#render(state)
     }, this.#abort.signal)
   }
@@ -104,8 +104,9 @@ function show(box: HTMLElement, error: ErrorBody | null) {
   if (error) box.append(errorBlock(error))
 }
 
-/** Why some of the lab's evidence or of the reader's progress is not on disk yet; null if all of it is. */
-const unwrittenOf = ({ run, unwritten }: LabState): ErrorBody | null => run?.unwritten ?? unwritten
+/** What is not on disk yet, or what has happened to the lab's Pod; null if all is well. */
+const troubleOf = ({ run, unwritten }: LabState): ErrorBody | null =>
+  run?.unwritten ?? unwritten ?? run?.notice ?? null
 
 function sceneOf(state: LabState): Scene {
   const { session, run, lab, elsewhere } = state

@@ -1,4 +1,5 @@
 /** Writes the events of a run to the store. This module is loaded once a lab is running. */
+import { isHalabError } from '../../errors.ts'
 import type { AgentEvent, TerminalSummary } from '../../wire/agent-api.ts'
 import type { Evidence } from '../../wire/evidence.ts'
 import type { RunSummary } from '../../wire/lab.ts'
@@ -39,7 +40,7 @@ export function followRun(name: string, onEnd: OnEnd, signal: AbortSignal) {
 async function catchUp(runPath: string, signal: AbortSignal) {
   await attempt(async () => {
     const [terminals, log] = await Promise.all([
-      get<TerminalSummary[]>(`${runPath}/terminals`),
+      get<TerminalSummary[]>(`${runPath}/terminals`).catch(knownTerminals),
       getLines<Evidence>(`${runPath}/evidence?kind=lab`),
     ])
     if (signal.aborted) return
@@ -56,6 +57,12 @@ async function catchUp(runPath: string, signal: AbortSignal) {
     const newer = labState().steps.filter(({ stage }) => !told.has(stage))
     update({ terminals, steps: [...steps, ...newer], bootFrom: reset?.ms ?? 0 })
   })
+}
+
+/** While the lab's Pod does not answer, its terminals stay as they are. The lab's notice already says what is wrong. */
+function knownTerminals(error: unknown): readonly TerminalSummary[] {
+  if (isHalabError(error) && error.code === 'lab-not-ready') return labState().terminals ?? []
+  throw error
 }
 
 function onEvent(event: AgentEvent, narrator: Narrator, onEnd: OnEnd) {

@@ -2,7 +2,7 @@
 import { HalabError, isHalabError } from '../../../errors.ts'
 import { checkoutDir } from '../../../paths.ts'
 import type { ClassState, OpenRequest, RosterPreview } from '../../../wire/class-api.ts'
-import { connectServer } from '../../../wire/server-client.ts'
+import { connectServer, type ServedEngine } from '../../../wire/server-client.ts'
 import type { ForCourse } from '../../course-option.ts'
 import { EXIT } from '../../exit.ts'
 import { type Io, note, paint, print, printJson } from '../../io.ts'
@@ -22,6 +22,7 @@ export interface OpenOptions extends ForCourse {
   /** A file with the people who may join. */
   readonly roster?: string
   readonly sharedUser?: boolean
+  readonly engine?: ServedEngine
 }
 
 /**
@@ -34,6 +35,7 @@ export async function openClass(options: OpenOptions, io: Io): Promise<number> {
   const file = roster === undefined ? undefined : await readRoster(roster)
   const server = await connectServer()
   if (options.course !== undefined) mustServe(options.course, server.course)
+  if (options.engine !== undefined) mustRunOn(options.engine, server.engine)
   const words = lessons?.split(',').filter((word) => word.trim() !== '')
   const request: OpenRequest = {
     title,
@@ -76,6 +78,18 @@ function mustServe(wanted: string, served: string | undefined): void {
   throw new HalabError('other-course', message, {
     hint: `Stop the server with Ctrl+C, and start it again: halab serve --course ${wanted}`,
   })
+}
+
+/** The same holds for the engine. */
+function mustRunOn(wanted: ServedEngine, served: ServedEngine): void {
+  if (wanted === served) return
+  throw new HalabError(
+    'other-engine',
+    `The server runs labs with the engine ${served}, not ${wanted}`,
+    {
+      hint: `Stop the server with Ctrl+C, and start it again: halab serve --engine ${wanted}`,
+    },
+  )
 }
 
 /** Names the option of this command. The server's own hint says how to separate the labs. */

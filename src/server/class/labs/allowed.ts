@@ -11,7 +11,7 @@ export function requireAllowed(
   course: readonly CourseLesson[],
 ): void {
   // Root in a container of a node can become root on the server. A container also takes twice the memory.
-  if (engine !== 'namespaces')
+  if (engine === 'kind')
     throw new HalabError(
       'engine-not-offered',
       `In a class, labs do not run on the engine ${engine}`,

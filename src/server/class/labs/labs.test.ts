@@ -182,6 +182,23 @@ test('if the machine is full, learners have a place in a queue, and get labs in 
   expect(state().waiting).toBe(0)
 })
 
+test('in a cluster, its quota and its own limit for boots count, and this machine does not', async () => {
+  const { fake, labs, machine, record, state } = open(2)
+  machine.freeBytes = 0
+  const roomInCluster = async () => ({ labs: 4, used: 0, bootsAtOnce: 3 })
+  Object.assign(fake.runs, { roomInCluster })
+  await labs.order(record(), 'tour', 5)
+  expect(state().starting).toBe(3)
+  for (let booted = 0; booted < 3; booted += 1) fake.boot()
+  await look()
+  await look()
+  expect(state()).toMatchObject({
+    ready: { tour: 3 },
+    starting: 1,
+    trouble: { code: 'cluster-full' },
+  })
+})
+
 test('without memory for another lab, the learner reads what would help', async () => {
   const { fake, labs, join, machine, state } = open()
   fake.isFast = true
@@ -190,7 +207,7 @@ test('without memory for another lab, the learner reads what would help', async 
   machine.freeBytes = 2 * GIB
   const { message, hint } = await refusal(labs.start({ lab: 'quorum' }, ann))
   expect(message).toBe(
-    'You are number 1 in the queue for a lab. The server has no memory for another lab until someone ends one.',
+    'You are number 1 in the queue for a lab. The server has no room for another lab until someone ends one.',
   )
   expect(hint).toBe('It helps if you end tour-1. Your results are kept.')
   expect(state().trouble?.code).toBe('no-memory')

@@ -121,7 +121,7 @@ function queued(place: number, waitMs: number | null, mine: readonly RunSummary[
   const minutes = Math.ceil((waitMs ?? 0) / 60_000)
   const time =
     waitMs === null
-      ? 'The server has no memory for another lab until someone ends one.'
+      ? 'The server has no room for another lab until someone ends one.'
       : `It will take ${minutes <= 1 ? 'less than a minute' : `about ${minutes} minutes`}.`
   const ownLab = waitMs === null && mine.length > 0
   return new HalabError('lab-queued', `You are number ${place} in the queue for a lab. ${time}`, {

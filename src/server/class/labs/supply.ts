@@ -1,14 +1,15 @@
 /** Labs that are prepared for a class: started as the machine allows, paused, and handed out. */
 import { errorBody, type ErrorBody } from '../../../errors.ts'
-import type { RunSummary } from '../../../wire/lab.ts'
+import { POD_STAGE, type RunSummary } from '../../../wire/lab.ts'
 import { type KeptLab, keepLab } from '../../pool/kept-lab.ts'
-import { isBooting } from '../../pool/plan.ts'
+import { isBooting, isKept } from '../../pool/plan.ts'
 import type { Runs } from '../../runs.ts'
 import { median } from '../median.ts'
+import { type Capacity, clusterCapacity, machineCapacity } from './capacity.ts'
 import type { Demands } from './demands.ts'
 import { LAB_LIMITS } from './limits.ts'
 import { planLabs } from './plan.ts'
-import { bootsAtOnce, roomFor } from './room.ts'
+import { bootsAtOnce } from './room.ts'
 
 export interface Supply extends AsyncDisposable {
   /** Labs that can be taken, those that are ready first. */
@@ -19,7 +20,7 @@ export interface Supply extends AsyncDisposable {
   readonly trouble: ErrorBody | null
   /** Why this lab could not be started a moment ago. */
   failureOf(lab: string): ErrorBody | undefined
-  /** Time until the machine can start a lab for the learner at this place; null if it has no memory for one. */
+  /** Time until the machine can start a lab for the learner at this place; null if it has no room for one. */
   waitMs(place: number): number | null
   /** Starts missing labs, and ends labs that take the memory of others. */
   advance(): Promise<void>
@@ -51,6 +52,7 @@ export function createSupply({ runs, cores, freeBytes, demands, warn }: SupplyOp
   /** Why labs cannot be started yet: their programs are still being installed, or that has failed. */
   let uninstalled: ReadonlyMap<string, ErrorBody> = new Map()
   let shortage: ErrorBody | null = null
+  let boots = bootsAtOnce(cores)
   let bootMs: number = LAB_LIMITS.bootMs
   let ending: Promise<void> | undefined
   let isClosed = false
@@ -60,12 +62,18 @@ export function createSupply({ runs, cores, freeBytes, demands, warn }: SupplyOp
     const isRecent = failure && performance.now() - failure.atMs < LAB_LIMITS.retryMs
     return isRecent ? failure.error : undefined
   }
-  /** Number of labs that are booting, whoever started them. */
-  const booting = () => {
+  /** Labs outside the supply. A prepared lab whose Pod has not started is listed before the supply knows its name. */
+  const others = () => {
     const own = new Set(kept.map(({ name }) => name))
-    const others = seen.filter((run) => !own.has(run.name) && isBooting(run))
-    return others.length + kept.filter(({ state }) => state === 'booting').length
+    return seen.filter((run) => !own.has(run.name) && !(isKept(run) && run.stage === POD_STAGE))
   }
+  /** Number of labs that are booting, whoever started them. */
+  const booting = () =>
+    others().filter(isBooting).length + kept.filter(({ state }) => state === 'booting').length
+  const capacityNow = async (): Promise<Capacity> =>
+    runs.roomInCluster
+      ? clusterCapacity(await runs.roomInCluster())
+      : machineCapacity(await freeBytes(), cores)
   /** Memory of a lab of this kind: the median of those that have been measured. */
   const bytesOf = (lab: string) => {
     const measured = seen.flatMap((run) =>
@@ -98,6 +106,8 @@ export function createSupply({ runs, cores, freeBytes, demands, warn }: SupplyOp
       const body = errorBody(error)
       // The server has closed while it was preparing what all labs need.
       if (body.code === 'interrupted') return
+      // A prepared lab ends when the connection to its cluster breaks. That says nothing about the next one.
+      if (runs.roomInCluster && body.code === 'lab-ended') return
       failures.set(lab, { error: body, atMs: performance.now() })
       warn(error, `${lab} could not be prepared for the class`)
     })
@@ -128,19 +138,27 @@ export function createSupply({ runs, cores, freeBytes, demands, warn }: SupplyOp
 
   async function advance(): Promise<void> {
     await install()
-    const free = await freeBytes()
+    const capacity = await capacityNow().catch((error: unknown) => {
+      shortage = errorBody(error)
+    })
+    // Labs that are ready can still be handed out.
+    if (!capacity) return
+    boots = capacity.bootsAtOnce
     // Nothing below waits, so that two calls cannot start a lab for the same demand.
     if (isClosed) return
     kept = kept.filter(({ state }) => state !== 'gone')
     const { missing, spare, byNeed } = planLabs(demands(), kept)
-    if (free < LAB_LIMITS.pressureBytes) makeRoom(byNeed)
+    if (capacity.isPressed) makeRoom(byNeed)
     const wanted = missing.filter((lab) => !failureOf(lab) && !uninstalled.has(lab))
     shortage = null
     for (const [index, lab] of wanted.entries()) {
-      const room = roomFor(bytesOf(lab), { freeBytes: free, cores, booting: booting() })
+      const room = capacity.roomFor(bytesOf(lab), {
+        booting: booting(),
+        all: others().length + kept.length,
+      })
       if (room === 'free') start(lab)
       else {
-        if (room === 'full' && !makeRoom(spare)) shortage = noMemory(wanted.length - index)
+        if (room === 'full' && !makeRoom(spare)) shortage = capacity.shortage(wanted.length - index)
         return
       }
     }
@@ -160,7 +178,7 @@ export function createSupply({ runs, cores, freeBytes, demands, warn }: SupplyOp
       return failed ?? shortage ?? [...uninstalled.values()][0] ?? null
     },
     failureOf,
-    waitMs: (place) => (shortage ? null : Math.ceil(place / bootsAtOnce(cores)) * bootMs),
+    waitMs: (place) => (shortage ? null : Math.ceil(place / boots) * bootMs),
     advance,
     remove(lab, run) {
       if (!kept.includes(lab)) return false
@@ -181,9 +199,3 @@ export function createSupply({ runs, cores, freeBytes, demands, warn }: SupplyOp
     },
   }
 }
-
-const noMemory = (count: number): ErrorBody => ({
-  code: 'no-memory',
-  message: `This machine has no memory for ${count === 1 ? 'another lab' : `${count} more labs`}`,
-  hint: 'A learner gets a lab when another one is ended. Learners can also run their labs on their own laptops, with `halab join`.',
-})

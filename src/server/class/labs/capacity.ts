@@ -1,0 +1,53 @@
+/** How many more labs fit into the place where they run: this machine, or a cluster. */
+import type { ErrorBody } from '../../../errors.ts'
+import type { ClusterRoom } from '../../../engines/pods/template.ts'
+import { LAB_LIMITS } from './limits.ts'
+import { bootsAtOnce, type Room, roomFor } from './room.ts'
+
+/** The room at one moment. */
+export interface Capacity {
+  readonly bootsAtOnce: number
+  /** Whether prepared labs have to be ended, because the labs of learners need their memory. */
+  readonly isPressed: boolean
+  roomFor(labBytes: number, labs: LabCounts): Room
+  /** Says that there is no room for this many labs. */
+  shortage(count: number): ErrorBody
+}
+
+interface LabCounts {
+  readonly booting: number
+  /** All labs of this server, including those that are booting. */
+  readonly all: number
+}
+
+const moreLabs = (count: number): string => (count === 1 ? 'another lab' : `${count} more labs`)
+
+export function machineCapacity(freeBytes: number, cores: number): Capacity {
+  return {
+    bootsAtOnce: bootsAtOnce(cores),
+    isPressed: freeBytes < LAB_LIMITS.pressureBytes,
+    roomFor: (labBytes, { booting }) => roomFor(labBytes, { freeBytes, cores, booting }),
+    shortage: (count) => ({
+      code: 'no-memory',
+      message: `This machine has no memory for ${moreLabs(count)}`,
+      hint: 'A learner gets a lab when another one is ended. Learners can also run their labs on their own laptops, with `halab join`.',
+    }),
+  }
+}
+
+export function clusterCapacity(room: ClusterRoom): Capacity {
+  return {
+    bootsAtOnce: room.bootsAtOnce,
+    isPressed: false,
+    roomFor(_labBytes, { booting, all }) {
+      // The quota counts a new lab only a moment later, but it also counts the labs of other servers.
+      if (Math.max(room.used, all) >= room.labs) return 'full'
+      return booting < room.bootsAtOnce ? 'free' : 'busy'
+    },
+    shortage: (count) => ({
+      code: 'cluster-full',
+      message: `The quota in the cluster has no room for ${moreLabs(count)}`,
+      hint: 'A learner gets a lab when another one is ended. `halab cluster install --labs N` raises the quota.',
+    }),
+  }
+}
