@@ -41,7 +41,11 @@ async function serve(port: number): Promise<Server> {
   for await (const line of createInterface({ input: child.stdout })) {
     const listening = /"port": ?(\d+)/.exec(line)?.[1]
     if (listening === undefined) continue
-    return { port: Number(listening), kill: async () => void (child.kill('SIGKILL'), await exited) }
+    const kill = async () => {
+      child.kill('SIGKILL')
+      await exited
+    }
+    return { port: Number(listening), kill }
   }
   throw new Error('the server did not start')
 }

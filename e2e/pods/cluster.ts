@@ -27,7 +27,9 @@ export async function createCluster(
   const kind = await findKind()
   const env = { KIND_EXPERIMENTAL_PROVIDER: 'docker' }
   const which = ['cluster', '--name', CLUSTER, '--kubeconfig', kubeconfig]
-  const remove = async () => void (await execa(kind, ['delete', ...which], { env }))
+  const remove = async () => {
+    await execa(kind, ['delete', ...which], { env })
+  }
   await mkdir(dirname(kubeconfig), { recursive: true })
   await remove()
   await using undo = new AsyncDisposableStack()

@@ -13,7 +13,9 @@ const DONE = { exitCode: 0 }
 function within(namespace: string) {
   const halab = (...args: readonly string[]) => halabIn(namespace, ...args)
   const kubectl = (...args: readonly string[]) => kubectlIn(namespace, ...args)
-  onTestFinished(async () => void (await halab('cluster', 'uninstall', '--yes')), 300_000)
+  onTestFinished(async () => {
+    await halab('cluster', 'uninstall', '--yes')
+  }, 300_000)
   return {
     halab,
     kubectl,
@@ -84,7 +86,9 @@ test('with the level baseline, a lab runs once the seccomp profile is on the nod
   await onNode(folder, `echo ${profile} | base64 -d >${SECCOMP_PROFILE}`)
   expect((await check()).problems).toEqual({})
 
-  onTestFinished(async () => void (await halab('down', 'confined')), 300_000)
+  onTestFinished(async () => {
+    await halab('down', 'confined')
+  }, 300_000)
   const up = await halab('up', 'tour', '--engine=pods', '--name=confined')
   expect(up, up.stderr).toMatchObject(DONE)
   const filter = ['grep', 'Seccomp:', '/proc/self/status']

@@ -73,7 +73,7 @@ else {
 /** Creates everything that the tests need. They get their own state and sockets, so they never see the user's labs. */
 async function setUp(undo: AsyncDisposableStack) {
   const { dockerHost } = undo.use(await dockerEngine(work))
-  const docker = dockerHost === undefined ? {} : { DOCKER_HOST: dockerHost }
+  const docker: Record<string, string> = dockerHost === undefined ? {} : { DOCKER_HOST: dockerHost }
   Object.assign(process.env, docker)
   if (onPath('helm') === undefined) await resolveSets(['helm'], { signal })
   const nodeImage = await userNamespacesImage(work)
@@ -92,7 +92,8 @@ async function setUp(undo: AsyncDisposableStack) {
   for (const each of [variables.HALAB_STATE, variables.HALAB_RUNTIME])
     await mkdir(each, { mode: 0o700 })
   // The user's values would send the tests to another context or namespace.
-  for (const name of ['HALAB_CONTEXT', 'HALAB_NAMESPACE']) delete process.env[name]
+  delete process.env['HALAB_CONTEXT']
+  delete process.env['HALAB_NAMESPACE']
   undo.use(await createCluster(nodeImage, variables.KUBECONFIG, work))
   undo.defer(() => endLabs({ ...process.env, ...variables }))
   await loadImages(images, work)

@@ -23,7 +23,7 @@ export async function readInstallation(api: ClusterApi): Promise<Installation> {
 
 /** The Pod of a lab: as it is installed, or else as it would be. */
 export function labSpecOf(template: V1PodTemplate | undefined): V1PodSpec {
-  return template?.template?.spec ?? manifestOf<Template>('PodTemplate', 'any').template.spec
+  return template?.template?.spec ?? (manifestOf('PodTemplate', 'any') as Template).template.spec
 }
 interface Template {
   readonly template: { readonly spec: V1PodSpec }

@@ -16,8 +16,8 @@ export const manifestsFor = (namespace: string, settings: Settings = {}): readon
   documentsFor(namespace, settings).map((document) => document.toJS() as Manifest)
 
 /** The first object of this kind. */
-export const manifestOf = <T>(kind: Kind, namespace: string): T =>
-  manifestsFor(namespace).find((each) => each.kind === kind) as T
+export const manifestOf = (kind: Kind, namespace: string): unknown =>
+  manifestsFor(namespace).find((each) => each.kind === kind)
 
 /** The same objects as YAML, for people and for `kubectl apply`. */
 export const manifestText = (namespace: string, settings: Settings): string =>

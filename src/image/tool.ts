@@ -45,6 +45,8 @@ export async function containerOf(
   const name = await run([tool, 'from', '--quiet', image], { signal })
   return {
     words: [tool, 'run', network, name, '--'],
-    [Symbol.asyncDispose]: async () => void (await run([tool, 'rm', name], {})),
+    async [Symbol.asyncDispose]() {
+      await run([tool, 'rm', name], {})
+    },
   }
 }

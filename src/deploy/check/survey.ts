@@ -62,7 +62,7 @@ async function readOtherPods(api: ClusterApi): Promise<readonly V1Pod[]> {
 /** Asks about each request that the server's Role in the manifests allows. */
 async function deniedRequests(api: ClusterApi): Promise<readonly string[]> {
   const { namespace } = api.place
-  const { rules = [] } = manifestOf<V1Role>('Role', namespace)
+  const { rules = [] } = manifestOf('Role', namespace) as V1Role
   const requests = rules.flatMap(({ apiGroups: [group] = [], resources = [], verbs }) =>
     resources.flatMap((name) => verbs.map((verb) => ({ group, name, verb }))),
   )

@@ -24,7 +24,9 @@ export async function startControlPlane(): Promise<ControlPlane> {
   const start = (program: string, flags: Readonly<Record<string, string | number>>) => {
     const args = Object.entries(flags).map(([name, value]) => `--${name}=${value}`)
     const child = execa(join(binDir(), program), args, { cwd, stdio: 'ignore', reject: false })
-    undo.defer(async () => void (child.kill('SIGKILL') && (await child)))
+    undo.defer(async () => {
+      if (child.kill('SIGKILL')) await child
+    })
   }
   const [etcdPort, peerPort, port] = await Promise.all([freePort(), freePort(), freePort()])
   const kubeconfig = await writeCredentials(cwd, port)

@@ -1,7 +1,6 @@
 /** The relay's end of the tunnel to a lab's Pod. `pod-api.ts` lists its requests. */
 import { once } from 'node:events'
 import { type ClientHttp2Session, connect, type IncomingHttpHeaders } from 'node:http2'
-import type { Socket } from 'node:net'
 import { type Duplex, Readable } from 'node:stream'
 import { errorIn, HalabError } from '../../../errors.ts'
 import { LIMITS } from '../limits.ts'
@@ -18,7 +17,7 @@ export interface Tunnel extends Disposable {
 
 export function openTunnel(connection: Duplex): Tunnel {
   const session = connect('http://pod', {
-    createConnection: () => connection as Socket,
+    createConnection: () => connection,
     settings: { initialWindowSize: LIMITS.windowBytes, enablePush: false },
     maxSessionMemory: LIMITS.tunnelMegabytes,
   })
