@@ -1,7 +1,6 @@
 import { execFileSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { buffer } from 'node:stream/consumers'
-import { buffer } from 'node:stream/consumers'
 import { expect, test } from 'vitest'
 import { archiveOf, imageOf, type Image } from './archive.ts'
 import { textFile } from './files.ts'

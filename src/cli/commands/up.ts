@@ -92,7 +92,7 @@ export async function untilState(
   /** Number of the first evidence line to read. Earlier lines belong to an earlier start. */
   from?: number,
 ): Promise<RunSummary> {
-  for (let next = from ?? 1; ; await pause(FOLLOW_AGAIN_MS, signal)) {
+  for (let next = from; ; await pause(FOLLOW_AGAIN_MS, signal)) {
     for await (const line of agent.evidence({ follow: true, kind: 'lab', from: next, signal })) {
       if (line.kind !== 'lab') continue
       next = line.n + 1
