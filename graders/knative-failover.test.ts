@@ -75,6 +75,14 @@ it('accepts a Service that waits for the next leader, however the last leader en
   }
 })
 
+it('accepts a Service from right after the kill, even if the exit is recorded later', async () => {
+  const one = lab(9000)
+  one.exit(10_100, process('a'), 1, { signal: 'SIGKILL', by: 'learner' })
+  one.take(26_000, 'b')
+  one.reconcile(26_200)
+  expect(await one.says()).toBe('pass ok')
+})
+
 it('rejects a Service whose resources were created by the previous leader', async () => {
   const one = lab(8000)
   one.reconcile(8200)

@@ -25,6 +25,11 @@ const STAMP_MS = 1000
  * in whole seconds then do not show which leader created the parts of a Service.
  */
 const LEAST_GAP_MS = 2 * STAMP_MS
+/**
+ * On a busy machine, the exit of a killed controller is recorded up to this much later than its last action, in ms. A
+ * Service from before the kill still fails, because that controller has then created its Configuration.
+ */
+const LATE_EXIT_MS = 2000
 /** A leading controller creates the parts of a Service well within this time, in ms. */
 const PARTS_AFTER_TAKEOVER_MS = 30_000
 const LEASE = /\.service\.reconciler\./
@@ -66,7 +71,8 @@ export async function serviceInTheGap(context: GraderContext): Promise<Verdict> 
   let said: Verdict | null = null
   for (const service of made) {
     const created = history.msOf(service.metadata.creationTimestamp)
-    const gap = gaps.findLast(({ from, to }) => created + STAMP_MS > from && created < to)
+    const latest = created + STAMP_MS + LATE_EXIT_MS
+    const gap = gaps.findLast(({ from, to }) => latest > from && created < to)
     if (!gap) continue
     const [configuration] = ownedBy(configurations, service)
     const revision = configuration && ownedBy(revisions, configuration)[0]
