@@ -131,7 +131,9 @@ test('four learners join, break their labs and are graded; the first two pause t
     if (learners.length <= 2) await who.api('POST', pathOf(who, '/pause'))
   }
   expect((await podsOf(RUN_LABEL)).split(' ')).toHaveLength(4)
-  await expect(learner(3).api('GET', pathOf(learner(4)))).rejects.toThrow('unknown-run')
+  await expect(learner(3).api('GET', pathOf(learner(4)))).rejects.toMatchObject({
+    code: 'unknown-run',
+  })
 })
 
 test('a greedy program is killed, and its lab continues', async () => {

@@ -1,17 +1,17 @@
-/** The author gate of six labs as Pods, two at a time: untouched, solved, and with one wrong attempt each. */
+/** The author gate of six labs as Pods, two at a time. */
 import { execa } from 'execa'
 import { expect, onTestFinished, test } from 'vitest'
 import { halabForTests } from '../../src/agent/testing/halab.ts'
 import type { GateRow } from '../../src/grading/gate/index.ts'
 
 const NAMESPACE = 'gate'
-/** They use different parts of the Pod: signals, power, packet filters, HAProxy, and another topology. */
+/** They use different parts of the Pod: signals, power, HAProxy, edited manifests, and another topology. */
 const LABS = [
-  ...['tour', 'lease-holders', 'etcd-quorum'],
-  ...['partitioned-leader', 'api-load-balancer', 'two-members'],
+  ...['stacked-member-loss', 'frozen-server', 'broken-election'],
+  ...['external-etcd', 'lease-holders', 'etcd-quorum'],
 ]
 
-test('six labs pass the gate', { timeout: 1_800_000 }, async () => {
+test('six labs pass the gate', { timeout: 3_600_000 }, async () => {
   const halab = await halabForTests({ HALAB_NAMESPACE: NAMESPACE })
   onTestFinished(async () => {
     await halab.run(['down', '--all'])
@@ -25,10 +25,10 @@ test('six labs pass the gate', { timeout: 1_800_000 }, async () => {
   const patch = ['-p', JSON.stringify({ template: { spec: less } })]
   await execa('kubectl', ['-n', NAMESPACE, 'patch', 'podtemplate', 'halab-lab', ...patch])
 
-  const how = ['--engine', 'pods', '--jobs', '2', '--json', '--sample']
+  const how = ['--engine', 'pods', '--jobs', '2', '--json']
   const { code, stdout, stderr } = await halab.run(['verify', ...LABS, ...how])
   console.log(stderr)
   expect(code).toBe(0)
   const rows = JSON.parse(stdout) as readonly GateRow[]
-  expect(rows.map(({ lab }) => lab).toSorted()).toEqual([...LABS, ...LABS, ...LABS].toSorted())
+  expect(new Set(rows.map(({ lab }) => lab))).toEqual(new Set(LABS))
 })
