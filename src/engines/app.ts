@@ -23,6 +23,8 @@ export interface App {
 
 /** What a lab needs of the package, besides its dependencies. */
 const PARTS = ['package.json', 'src', 'labs', 'graders', 'toolchain']
+/** The largest dependency. Only the relay and `halab cluster` run it. */
+const KUBERNETES_CLIENT = /\/@kubernetes\/client-node(\/|$)/
 const NODE_PACKAGE = /\/node-linux-\w+(\/|$)/
 
 let copying: Promise<App> | undefined
@@ -65,7 +67,7 @@ async function copyTo(folder: string, node: string | undefined): Promise<void> {
     await run('cp', ['-R', ...PARTS.map((name) => join(checkoutDir, name)), part])
     if (node) await run('cp', [node, join(part, 'node')])
     for (const [place, source] of dependencyTree(checkoutDir)) {
-      if (NODE_PACKAGE.test(source)) continue
+      if (NODE_PACKAGE.test(source) || KUBERNETES_CLIENT.test(source)) continue
       await copyPackage(source, join(part, place))
     }
     // A lab may have another uid.

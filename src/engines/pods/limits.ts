@@ -54,7 +54,7 @@ export const LIMITS = {
   lastLineBytes: 16 << 20,
 
   /** How long the relay may take to answer after it was started, and how soon it is started again if it does not. */
-  relayStartMs: 20_000,
+  relayStartMs: 60_000,
   relayAgainMs: 5000,
   /** The relay exits when it has had no lab for this long. */
   relayIdleMs: 3000,

@@ -5,9 +5,8 @@
 import { spawn } from 'node:child_process'
 import { closeSync, existsSync, mkdirSync, openSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { runtimeDir, stateDir } from '../../paths.ts'
+import { checkoutDir, runtimeDir, stateDir } from '../../paths.ts'
 import { poll } from '../../polling.ts'
-import { appForLabs } from '../app.ts'
 import { accepts } from '../socket-accepts.ts'
 import { LIMITS } from './limits.ts'
 
@@ -27,22 +26,21 @@ export function wakeRelay(
   const look = async () => {
     // The lab may have ended in the meantime.
     if (!existsSync(dirname(socket)) || (await accepts(socket))) return true
-    if (!(await accepts(relaySocket()))) await startRelay()
+    if (!(await accepts(relaySocket()))) startRelay()
     return false
   }
   return poll(look, Boolean, { everyMs: 50, timeoutMs, signal })
 }
 
-async function startRelay(): Promise<void> {
+function startRelay(): void {
   if (performance.now() - startedMs < LIMITS.relayAgainMs) return
   startedMs = performance.now()
-  const app = await appForLabs()
   mkdirSync(stateDir(), { recursive: true, mode: 0o700 })
   const log = openSync(relayLog(), 'a', 0o600)
   try {
-    const main = join(app.folder, 'src/engines/pods/relay/main.ts')
+    const main = join(checkoutDir, 'src/cli/start-relay.mjs')
     // It gets the user's environment, because a kubeconfig may name a program that prints the credentials.
-    spawn(app.node, ['--disable-warning=ExperimentalWarning', main], {
+    spawn(process.execPath, ['--disable-warning=ExperimentalWarning', main], {
       detached: true,
       stdio: ['ignore', log, log],
     })
