@@ -1,5 +1,6 @@
 import { execFileSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
+import { Readable } from 'node:stream'
 import { buffer } from 'node:stream/consumers'
 import { expect, test } from 'vitest'
 import { archiveOf, imageOf, type Image } from './archive.ts'
@@ -58,7 +59,9 @@ test('after a change of the sources, an archive can leave out all other layers',
 test('the user owns the cache, but not the programs in it', async () => {
   const files = ['bin/etcd', 'golden/a.db'].map((file) => textFile(`/var/cache/halab/${file}`, ''))
   const { read } = await layerOf('cache', files)
-  const lines = String(tar(await buffer(read()), '-tv', '--numeric-owner')).split('\n')
+  const lines = String(tar(await buffer(Readable.from(read())), '-tv', '--numeric-owner')).split(
+    '\n',
+  )
   const owned = lines.filter((line) => line.includes(' 1000/1000 '))
   expect(owned.map((line) => line.split(' ').at(-1))).toEqual([
     'var/cache/halab/',
