@@ -115,7 +115,7 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
   const closing = new AbortController()
   const hasClass = () => classParts.classes.openClasses().length > 0
   const source = options.ownSeat?.programs
-  const { engine = 'namespaces' } = options
+  const engine = options.engine === 'pods' ? options.engine : undefined
   const runs =
     options.runs ??
     (engine === 'pods'

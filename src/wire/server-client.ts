@@ -24,7 +24,7 @@ export interface ServerFile {
   readonly key: string
   /** Absolute path of the course's folder, unless the server serves halab's own course. */
   readonly course?: string
-  /** Absent in the file of an older server, which runs labs on its own machine. */
+  /** Absent if the server runs labs on its own machine. */
   readonly engine?: ServedEngine
 }
 
