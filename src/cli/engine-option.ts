@@ -7,7 +7,7 @@ export function engineOption(): Option {
     .default('namespaces')
 }
 
-/** For servers and classes. `kind` is no choice here, because it is chosen for each lab, and never in a class. */
+/** For servers and classes. `kind` is not offered here, because it is chosen for each lab, and never in a class. */
 export function servedEngineOption(description: string): Option {
   return new Option('--engine <engine>', description).choices(['namespaces', 'pods'])
 }

@@ -32,7 +32,7 @@ export interface ClusterApi {
   apply<T>(manifest: Manifest, conflicts: 'refuse' | 'overwrite'): Promise<T>
   /** A JSON merge patch, in which null removes a field. */
   patch(path: string, patch: object): Promise<void>
-  /** The object stays until its dependents are gone. It is no error if it does not exist. */
+  /** The object stays until its dependents are gone. A missing object is not an error. */
   delete(path: string): Promise<void>
   /** The same API without the signal, to clean up after an interruption. */
   uninterrupted(): ClusterApi

@@ -104,7 +104,11 @@ test('inotify must suffice for the labs that the node can get', () => {
 const failing = (step: keyof ProbeReport['tried']): Partial<ProbeReport> => ({
   tried: { ...GOOD_REPORT.tried, [step]: wrong('Operation not permitted', 'for a laptop') },
 })
-const RESTRICTED = { name: 'kernel.apparmor_restrict_unprivileged_userns', value: '1', mend: '0' }
+const RESTRICTED = {
+  name: 'kernel.apparmor_restrict_unprivileged_userns',
+  value: '1',
+  fixedValue: '0',
+}
 
 test.each<[Partial<ProbeReport>, Record<string, string>]>([
   [{ hasOwnUsers: false }, { 'user-namespaces': 'containerd 2.0' }],

@@ -33,7 +33,7 @@ function judgeNamespaces(report: ProbeReport, subject: Subject): Finding {
     )
   const failed = failedStep(report)
   if (!failed) return fine('A Pod has a user namespace of its own, and can create a lab’s nodes')
-  if (forbidding) return wrong(failed.message, sysctlFix(forbidding.name, forbidding.mend))
+  if (forbidding) return wrong(failed.message, sysctlFix(forbidding.name, forbidding.fixedValue))
   if (isConfined(report)) return wrong(failed.message, 'See the check apparmor.')
   if (hasSeccompFilter && subject.settings.security === 'baseline')
     return wrong(
@@ -51,7 +51,7 @@ function judgeAppArmor(report: ProbeReport, subject: Subject): Finding {
   if (failedStep(report) && forbidding?.name.includes('apparmor'))
     return wrong(
       'AppArmor forbids ordinary users to use user namespaces',
-      sysctlFix(forbidding.name, forbidding.mend),
+      sysctlFix(forbidding.name, forbidding.fixedValue),
     )
   if (appArmorProfile === null) return fine('The node does not use AppArmor')
   if (!isConfined(report)) return fine('AppArmor does not confine labs')

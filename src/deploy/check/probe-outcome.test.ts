@@ -21,7 +21,7 @@ const ended = (exitCode: number, message?: string) =>
 
 test('only a complete report counts, and its words cannot add to a command', () => {
   expect(ended(0, JSON.stringify(GOOD_REPORT))).toEqual({ state: 'reported', report: GOOD_REPORT })
-  const forbidding = { name: 'a; reboot', value: '0', mend: '1' }
+  const forbidding = { name: 'a; reboot', value: '0', fixedValue: '1' }
   for (const message of [
     undefined,
     '{"hasOwn',

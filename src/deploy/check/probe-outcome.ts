@@ -24,7 +24,7 @@ const word = z.string().regex(/^[\w.]+$/)
 const REPORT: z.ZodType<ProbeReport> = z.object({
   hasOwnUsers: z.boolean(),
   tried: z.object({ namespaces: finding, bubblewrap: finding, links: finding, filter: finding }),
-  forbidding: z.object({ name: word, value: word, mend: word }).nullable(),
+  forbidding: z.object({ name: word, value: word, fixedValue: word }).nullable(),
   inotifyInstances: z.number().nullable(),
   hasSeccompFilter: z.boolean(),
   appArmorProfile: z.string().nullable(),

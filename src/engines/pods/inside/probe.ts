@@ -21,7 +21,7 @@ export interface ProbeReport {
   readonly forbidding: {
     readonly name: string
     readonly value: string
-    readonly mend: string
+    readonly fixedValue: string
   } | null
   /** The node's `fs.inotify.max_user_instances`; null if it cannot be read. */
   readonly inotifyInstances: number | null
