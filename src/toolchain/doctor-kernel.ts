@@ -20,9 +20,9 @@ const IN_A_LAB = [
 
 /** Settings that forbid unprivileged user namespaces when they have this value. */
 const FORBIDDING = [
-  { name: 'kernel.unprivileged_userns_clone', value: '0', mend: '1' },
-  { name: 'user.max_user_namespaces', value: '0', mend: '15000' },
-  { name: 'kernel.apparmor_restrict_unprivileged_userns', value: '1', mend: '0' },
+  { name: 'kernel.unprivileged_userns_clone', value: '0', fixedValue: '1' },
+  { name: 'user.max_user_namespaces', value: '0', fixedValue: '15000' },
+  { name: 'kernel.apparmor_restrict_unprivileged_userns', value: '1', fixedValue: '0' },
 ] as const
 
 const CONTAINER_HINT =
@@ -43,10 +43,10 @@ export async function checkNamespaces(machine: Machine): Promise<Finding> {
   if (problem === NO_ROOT_IDS.message) return wrong(problem, NO_ROOT_IDS.hint)
   const setting = await forbiddingSetting(machine)
   if (!setting) return wrong(`User namespaces do not work here: ${problem}`, CONTAINER_HINT)
-  const { name, value, mend } = setting
+  const { name, value, fixedValue } = setting
   return wrong(
     `User namespaces are forbidden: ${name} is ${value}`,
-    `sudo sysctl -w ${name}=${mend}   (to keep it: echo ${name}=${mend} | sudo tee /etc/sysctl.d/60-halab.conf)`,
+    `sudo sysctl -w ${name}=${fixedValue}   (to keep it: echo ${name}=${fixedValue} | sudo tee /etc/sysctl.d/60-halab.conf)`,
   )
 }
 
