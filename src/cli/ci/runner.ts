@@ -39,7 +39,7 @@ export async function firstProblem(
 /** A container sees the settings of its host, but changing them does not help as long as it is confined. */
 async function explanation(machine: Machine, platform: Platform): Promise<Partial<Check>> {
   const setting = await forbiddingSetting(machine)
-  const line = setting && `${setting.name}=${setting.mend}`
+  const line = setting && `${setting.name}=${setting.fixedValue}`
   const onHost = `the runner's administrator has to write \`${line}\` to /etc/sysctl.d/60-halab.conf on its machine, and run \`sysctl --system\`.`
   if (await isConfined(machine))
     return {
