@@ -1,29 +1,24 @@
 /** Everything that runs on a node while it has power: its units and, on Kubernetes nodes, a container runtime. */
 import { lstatSync } from 'node:fs'
-import type { AgentCredentials, KubeletCredentials, Unit } from '../../cluster/index.ts'
-import { PORTS } from '../../cluster/facts.ts'
 import { paths } from '../../engines/namespaces/paths.ts'
 import type { Node, ProcessEvent } from '../../engines/types.ts'
-import { createKubeClient } from '../../kube/index.ts'
 import {
   createContainerRuntime,
   knownImages,
-  startKubelet,
   type ContainerRuntime,
   type Kubelet,
 } from '../../kubelet/index.ts'
-import { type Addon, withNeeded } from '../../wire/addons.ts'
 import type { Topology } from '../../wire/lab.ts'
 import { exposeSsh } from '../ssh/listener.ts'
 import {
   createInit,
   createMachinePower,
-  ignoredSettings,
   kubeletMain,
   serveNodeTools,
   type Init,
   type PowerChange,
 } from '../units/index.ts'
+import { type KubeletSetting, startKubeletOf } from './own-kubelet.ts'
 
 export interface NodeServices {
   readonly init: Init
@@ -32,25 +27,12 @@ export interface NodeServices {
   stop(): Promise<void>
 }
 
-export interface ServiceOptions {
+export interface ServiceOptions extends KubeletSetting {
   readonly topology: Topology
-  readonly addons: readonly Addon[]
-  readonly credentials: AgentCredentials
-  /** Credentials of the node's kubelet; absent on nodes without a kubelet. */
-  readonly kubelet?: KubeletCredentials
-  readonly units: readonly Unit[]
-  readonly socketDir: string
-  /** Resolves when the API server that the node's kubelet uses is up. The kubelet starts to use it only then. */
-  readonly serverUp: Promise<void>
   readonly process: (event: ProcessEvent) => void
   /** Called when root on the node runs `reboot` or `poweroff`. */
   readonly changePower: (change: PowerChange) => Promise<void>
 }
-
-/** The journal writes a boot's id without dashes, and the Node's status with them. */
-const asUuid = (id: string) => id.replace(/^(\w{8})(\w{4})(\w{4})(\w{4})/, '$1-$2-$3-$4-')
-
-const serverOf = (address: string) => `https://${address}:${PORTS.api}`
 
 /** Whether nodes have this program. Only the link is checked, because its target does not exist outside of nodes. */
 const isInstalled = (program: string) =>
@@ -63,7 +45,6 @@ export function createNodeServices(node: Node, options: ServiceOptions): NodeSer
    */
   let runtime: ContainerRuntime | undefined
   let kubelet: Kubelet | undefined
-  const { kubelet: credentials } = options
   const init = createInit({
     node,
     topology: options.topology,
@@ -76,34 +57,15 @@ export function createNodeServices(node: Node, options: ServiceOptions): NodeSer
   const power = createMachinePower({ node, journal: init.journal, change: options.changePower })
 
   async function startOwnKubelet(): Promise<Kubelet> {
-    if (!credentials || !runtime) throw new Error('this machine is not a node of the cluster')
-    const onLog = (line: string) =>
-      init.journal.say('kubelet', { identifier: 'kubelet', pid: 0 }, line)
-    const original = options.units.find(({ name }) => name === 'kubelet')?.file ?? ''
-    for (const line of ignoredSettings(node, init.find('kubelet')?.text ?? original, original))
-      onLog(line)
-    kubelet = await startKubelet({
-      node,
-      runtime,
-      serverUp: options.serverUp,
-      facts: { bootId: asUuid(init.journal.boots.at(-1)?.id ?? runtime.bootId) },
-      addons: withNeeded(options.addons),
-      serving: { ...credentials.kubeletServing, ca: options.credentials.ca },
-      socketDir: options.socketDir,
-      admin: () =>
-        createKubeClient({
-          server: serverOf(node.address),
-          ca: options.credentials.ca,
-          ...options.credentials.recorder,
-        }),
-      onLog,
-    })
+    if (!runtime) throw new Error('this machine is not a node of the cluster')
+    kubelet = await startKubeletOf(node, { init, runtime }, options)
     return kubelet
   }
 
   async function start(): Promise<void> {
     if (node.role === 'workstation') return
-    runtime = credentials && createContainerRuntime(node, knownImages(undefined, isInstalled))
+    if (options.units.some(({ name }) => name === 'kubelet'))
+      runtime = createContainerRuntime(node, knownImages(undefined, isInstalled))
     await Promise.all([
       init.boot(),
       serveNodeTools(node, { init, power, runtime: () => runtime }),
