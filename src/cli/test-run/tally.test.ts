@@ -117,6 +117,22 @@ test('lessons are counted by block, and a lesson without its lab is one failure'
   expect(readLessons('{"error":{}}')).toBeNull()
 })
 
+test('a lesson whose lab did not start passes only if all its blocks pass on the second try', () => {
+  const first = [{ lesson: 'etcd/two', problem: 'no lab', blocks: [] }]
+  const again = (...oks: readonly boolean[]) => {
+    const blocks = oks.map((ok, line) => ({ ok, place: `two:${line}`, problem: '', output: '' }))
+    return [{ lesson: 'etcd/two', problem: '', blocks }]
+  }
+  expect(tallyOfLessons(first, again(true, true))).toEqual({
+    ...NOTHING,
+    passed: 1,
+    flaky: ['etcd/two: no lab'],
+  })
+  expect(tallyOfLessons(first, again(true, false)).failed).toBe(1)
+  expect(tallyOfLessons(first, first).failed).toBe(1)
+  expect(tallyOfLessons(first, []).failed).toBe(1)
+})
+
 test('a run that fails and then passes counts as passed and is listed as flaky', () => {
   const line = { lab: 'tour', expected: 'pass', code: 'ok', ms: 1 }
   const came = (run: string, got: string) => ({ ...line, run, got })

@@ -55,7 +55,7 @@ export function tallyOfVitest(
 ): Tally {
   return tallyOfTries(files.flatMap(vitestResults), [
     ...again.flatMap(vitestResults),
-    ...again.filter((file) => !isUnloaded(file)).map(({ name }) => loaded(name)),
+    ...again.filter((file) => !isUnloaded(file)).map(({ name }) => passed(name)),
   ])
 }
 
@@ -80,7 +80,7 @@ function isUnloaded({ status, assertionResults }: VitestFile): boolean {
   return status === 'failed' && assertionResults.every((each) => each.status !== 'failed')
 }
 
-const loaded = (name: string): Result => ({ key: name, ok: true, line: '' })
+const passed = (key: string): Result => ({ key, ok: true, line: '' })
 
 export interface VitestFile {
   readonly name: string
@@ -176,14 +176,18 @@ export function tallyOfLessons(
   lessons: readonly LessonLine[],
   again: readonly LessonLine[] = [],
 ): Tally {
-  return tallyOfTries(lessons.flatMap(lessonResults), again.flatMap(lessonResults))
+  // A lesson whose lab did not start has no results of blocks to compare, so its second try counts as a whole.
+  return tallyOfTries(lessons.flatMap(lessonResults), [
+    ...again.flatMap(lessonResults),
+    ...again.flatMap((each) => (isWrong(each) ? [] : passed(each.lesson))),
+  ])
 }
 
 export function wrongLessons(lessons: readonly LessonLine[]): readonly string[] {
-  return lessons
-    .filter((each) => lessonResults(each).some(({ ok }) => !ok))
-    .map(({ lesson }) => lesson)
+  return lessons.filter(isWrong).map(({ lesson }) => lesson)
 }
+
+const isWrong = (lesson: LessonLine): boolean => lessonResults(lesson).some(({ ok }) => !ok)
 
 function lessonResults({ lesson, problem, blocks }: LessonLine): readonly Result[] {
   if (problem !== '') return [{ key: lesson, ok: false, line: oneLine(`${lesson}: ${problem}`) }]
