@@ -202,6 +202,7 @@ function addMachineCommands(command: AddCommand, io: Io, end: End): void {
     .addOption(engineOption())
     .addOption(courseOption())
     .option('--seed <n>', 'seed for the random choices of a lab', wholeNumber)
+    .option('--jobs <n>', 'how many labs to run at the same time, 3 by default', positiveNumber)
     .option('--minutes <n>', 'start no lesson after this many minutes', positiveNumber)
     .action(async (only: string[], options: LessonsWords) => {
       const { lessons } = await import('./commands/lessons.ts')
@@ -353,6 +354,7 @@ interface VerifyWords extends ForCourse {
 interface LessonsWords extends ForCourse {
   readonly engine: EngineName
   readonly seed?: number
+  readonly jobs?: number
   readonly minutes?: number
 }
 interface ServeWords extends ForCourse {

@@ -37,6 +37,24 @@ test('starts no more lessons after it is told to finish, and reports the skipped
   )
 })
 
+test.each([1, 2])('with %i jobs, that many labs start at the same time', async (jobs) => {
+  let starting = 0
+  let most = 0
+  await runLessons({
+    lessons: ['one', 'two', 'three'].map((lab) => lesson(lab, lab)),
+    jobs,
+    start: async () => {
+      most = Math.max(most, ++starting)
+      await new Promise(setImmediate)
+      starting--
+      throw new Error('no lab is needed here')
+    },
+    signal: new AbortController().signal,
+    report: () => undefined,
+  })
+  expect(most).toBe(jobs)
+})
+
 const SPLIT = [
   lesson('other', 'one'),
   lesson('first part', 'one'),

@@ -36,6 +36,8 @@ export interface LessonRunOptions {
   readonly signal: AbortSignal
   /** No lesson starts after this aborts. Lessons that are running continue to their end. */
   readonly enough?: AbortSignal
+  /** Number of labs that run at the same time. */
+  readonly jobs?: number
   /** Called after each lesson. */
   report(report: LessonReport): void
 }
@@ -52,7 +54,7 @@ export async function runLessons(options: LessonRunOptions): Promise<readonly Le
       }
     }
   }
-  await Promise.all(Array.from({ length: LABS_AT_A_TIME }, lane))
+  await Promise.all(Array.from({ length: options.jobs ?? LABS_AT_A_TIME }, lane))
   return done
 }
 

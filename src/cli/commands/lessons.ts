@@ -38,6 +38,8 @@ export interface LessonsOptions extends ForCourse {
   readonly seed?: number
   /** After this many minutes, no further lesson starts, and the lessons that were left out are listed. */
   readonly minutes?: number
+  /** Number of labs that run at the same time. */
+  readonly jobs?: number
 }
 
 /**
@@ -45,7 +47,7 @@ export interface LessonsOptions extends ForCourse {
  * that is written beside it.
  */
 export async function lessons(
-  { only, engine, seed = LESSON_SEED, minutes, course: root = checkoutDir }: LessonsOptions,
+  { only, engine, seed = LESSON_SEED, minutes, jobs, course: root = checkoutDir }: LessonsOptions,
   io: Io,
   signal: AbortSignal,
 ): Promise<number> {
@@ -84,6 +86,7 @@ export async function lessons(
   const reports = await runLessons({
     lessons: chosen,
     signal,
+    ...(jobs !== undefined && { jobs }),
     ...(minutes !== undefined && { enough: AbortSignal.timeout(minutes * 60_000) }),
     start: async (lab) => {
       const agent = await launch(lab)

@@ -109,12 +109,12 @@ function lessons(): Stage {
   return {
     name: 'lessons',
     run: async (context) => {
-      const run = (only: readonly string[]) =>
-        halab(['lessons', ...only, ...minutesLeft(context), '--json'], context)
-      const { exitCode, stdout } = await run([])
+      const run = (words: readonly string[]) => halab(['lessons', ...words, '--json'], context)
+      const { exitCode, stdout } = await run(firstTry(context))
       const first = readLessons(stdout)
       const wrong = wrongLessons(first ?? [])
-      const again = wrong.length > 0 ? readLessons((await run(wrong)).stdout) : null
+      const again =
+        wrong.length > 0 ? readLessons((await run([...wrong, ...secondTry(context)])).stdout) : null
       return withCrash(first && tallyOfLessons(first, again ?? []), again ? 0 : exitCode)
     },
   }
@@ -133,22 +133,34 @@ function gate(
     name,
     run: async (context) => {
       const key = await keyOfCommit()
-      // Labs mostly wait, so three at a time fill two cores.
-      const how = [...course, '--sample', key, '--jobs', '3', '--json']
-      const run = (labs: readonly string[]) =>
-        halab(['verify', ...labs, ...how, ...minutesLeft(context)], context)
-      const { exitCode, stdout } = await run(await choose(key))
+      const run = (words: readonly string[]) =>
+        halab(['verify', ...words, ...course, '--sample', key, '--json'], context)
+      const { exitCode, stdout } = await run([...(await choose(key)), ...firstTry(context)])
       const first = readGate(stdout)
       const wrong = wrongLabs(first ?? [])
-      const again = wrong.length > 0 ? readGate((await run(wrong)).stdout) : null
+      const again =
+        wrong.length > 0 ? readGate((await run([...wrong, ...secondTry(context)])).stdout) : null
       return withCrash(first && tallyOfGate(first, again ?? []), again ? 0 : exitCode)
     },
   }
 }
 
-function minutesLeft({ enoughAt }: StageContext): readonly string[] {
-  const minutes = Math.floor((enoughAt - performance.now()) / 60_000)
-  return ['--minutes', String(Math.max(1, minutes))]
+/** Labs mostly wait, so three at a time fill two cores. */
+function firstTry(context: StageContext): readonly string[] {
+  return ['--jobs', '3', '--minutes', String(Math.max(1, minutesLeft(context)))]
+}
+
+/**
+ * A first try often fails because its labs were short of CPU time, so the second try runs fewer at a time. It may use
+ * some of the time that is kept back for the end, because a failure that is not tried again stays a failure.
+ */
+function secondTry(context: StageContext): readonly string[] {
+  return ['--jobs', '2', '--minutes', String(Math.max(SECOND_TRY_MINUTES, minutesLeft(context)))]
+}
+const SECOND_TRY_MINUTES = 4
+
+function minutesLeft({ enoughAt }: StageContext): number {
+  return Math.floor((enoughAt - performance.now()) / 60_000)
 }
 
 /** Runs `./halab`. Its progress goes to stderr while it is running, and its results to stdout as JSON at the end. */
