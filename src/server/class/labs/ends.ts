@@ -2,7 +2,7 @@
  * The end of a class: it is closed when its time is over, and the labs of its learners are paused. Labs are never
  * deleted here. With more time, they continue.
  */
-import { HalabError } from '../../../errors.ts'
+import { HalabError, isHalabError } from '../../../errors.ts'
 import type { Person } from '../../people/person.ts'
 import type { Runs } from '../../runs.ts'
 import type { ClassBook } from '../book.ts'
@@ -69,12 +69,16 @@ export function createEnds({ classes, runs, isHere, now, warn }: EndsOptions): E
         try {
           await (await runs.connect(name, 'pool')).post(path, body)
         } catch (error) {
-          warn(error, `${name}: ${path} failed`)
+          if (!hasChanged(error)) warn(error, `${name}: ${path} failed`)
         }
       })
     },
   }
 }
+
+/** Whether the lab has ended or changed its state since it was listed. The next round sees the new state. */
+const hasChanged = (error: unknown): boolean =>
+  isHalabError(error) && ['lab-gone', 'lab-not-ready'].includes(error.code)
 
 interface Action {
   readonly path: string
