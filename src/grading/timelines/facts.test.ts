@@ -36,6 +36,7 @@ import {
 } from './index.ts'
 
 const END = 60_000
+const WRITE_EVERY_MS = 250
 const MEMBERS = ['cp-1', 'cp-2', 'cp-3']
 
 /** What happened in a lab: the times at which the state of each source changed. All sources begin in the good state. */
@@ -152,7 +153,7 @@ const pod = { kind: 'pod', namespace: 'default', node: 'w-1', phase: 'Running' }
 /** The lines of a recorder that could observe only processes and faults during the periods in `hidden`. */
 function observed(lab: World, hidden: readonly Interval[]): Line[] {
   const lines = [
-    ...probes(lab.lb, 250, hidden, (ok, sum) => ({
+    ...probes(lab.lb, WRITE_EVERY_MS, hidden, (ok, sum) => ({
       ...{ ...api, target: 'lb', op: 'write', ok, ...sum },
     })),
     ...probes(lab.readyz, 500, hidden, (ok, sum) => ({
@@ -317,7 +318,9 @@ describe('facts over generated histories', () => {
           const bounds = measure(historyOf(observed(lab, hidden)), at)
           expect(truth.atLeast).toBe(truth.atMost)
           expect(bounds.atLeast).toBeLessThanOrEqual(truth.atLeast)
-          expect(bounds.atMost).toBeGreaterThanOrEqual(truth.atMost)
+          // The measures are exact to the time between two probes, and that much may pass after each gap.
+          const unprobedMs = hidden.length * WRITE_EVERY_MS
+          expect(bounds.atMost + unprobedMs).toBeGreaterThanOrEqual(truth.atMost)
         }
       }),
     )
