@@ -13,7 +13,7 @@ import {
 } from '../toolchain/index.ts'
 import { demandOwnModules } from '../engines/namespaces/own-modules.ts'
 import { checkoutDir } from '../paths.ts'
-import type { ProgramSet } from '../wire/addons.ts'
+import { isCostly, setsToInstall, type ProgramSet } from '../wire/addons.ts'
 import type { EngineName } from '../wire/lab.ts'
 import { ensureSite } from './site-build.ts'
 
@@ -28,7 +28,7 @@ const uses: Readonly<Record<Purpose, readonly PackageUse[]>> = {
 export interface PrepareOptions {
   readonly onProgress?: OnProgress
   readonly signal?: AbortSignal
-  /** Program sets that the labs to be started need; tests need all sets. */
+  /** Program sets that the labs to be started need; tests need all sets but the costly ones. */
   readonly programs?: readonly ProgramSet[]
   /** Engine of the labs to be started. Default: `namespaces`, whose nodes run this machine's own programs. */
   readonly engine?: EngineName
@@ -41,7 +41,10 @@ export interface PrepareOptions {
  */
 export async function prepare(purpose: Purpose, options: PrepareOptions = {}): Promise<void> {
   const { onProgress = progressPrinter(), signal, engine = 'namespaces' } = options
-  const sets = purpose === 'test' ? SET_NAMES : (options.programs ?? [])
+  const sets =
+    purpose === 'test'
+      ? SET_NAMES.filter((set) => !isCostly(set))
+      : setsToInstall(options.programs ?? [], engine)
   // The image of the Pods has everything that labs need.
   if (engine === 'pods' && purpose === 'lab') return
   // Nodes see only the checkout, so the npm packages must be inside it. Check this before the programs are installed,

@@ -6,7 +6,7 @@ import { goldenKey } from '../cluster/golden-key.ts'
 import { HalabError } from '../errors.ts'
 import { checkoutDir } from '../paths.ts'
 import { resolveSets } from '../toolchain/index.ts'
-import type { ProgramSet } from '../wire/addons.ts'
+import { setsToInstall, type ProgramSet } from '../wire/addons.ts'
 import type { AgentClient } from '../wire/agent-client.ts'
 import type { EngineName } from '../wire/lab.ts'
 import { ensureKind } from './kind/kind-program.ts'
@@ -53,7 +53,7 @@ export async function launchRun(
   const engine = request.engine ?? 'namespaces'
   const idleMinutes = idleMinutesFrom(process.env['HALAB_IDLE_MINUTES'])
   await requireRoom(engine)
-  if (engine !== 'pods') await resolveSets(request.programs, { signal })
+  if (engine !== 'pods') await resolveSets(setsToInstall(request.programs, engine), { signal })
   if (engine === 'kind') await ensureKind(signal)
   // Prepare the golden snapshot and the compile cache only for this engine. A kind cluster uses neither of them, and
   // the image of a Pod has its own.

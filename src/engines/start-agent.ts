@@ -4,7 +4,8 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { HalabError } from '../errors.ts'
 import { pause, poll } from '../polling.ts'
-import { binDir, setFolders } from '../toolchain/index.ts'
+import { binDir, hasSet, setFolders } from '../toolchain/index.ts'
+import type { ProgramSet } from '../wire/addons.ts'
 import { agentClient, type AgentClient } from '../wire/agent-client.ts'
 import { copyCourse } from './course-copy.ts'
 import { appForLabs } from './app.ts'
@@ -72,7 +73,7 @@ export async function startAgent(run: RunFile, signal?: AbortSignal): Promise<Ag
       run: folder,
       archive,
       binaries: binDir(),
-      sets: (run.programs ?? []).map(setFolders),
+      sets: (await setsOf(run)).map(setFolders),
       golden,
       compiled,
       compiles: run.prepares?.includes('compiled') ?? false,
@@ -94,6 +95,13 @@ export async function startAgent(run: RunFile, signal?: AbortSignal): Promise<Ag
     await rm(folder, { recursive: true, force: true })
     throw error
   }
+}
+
+/** The sets that a lab sees: its own, and those that every lab has once they are installed. */
+async function setsOf({ programs = [] }: RunFile): Promise<readonly ProgramSet[]> {
+  const sets = new Set(programs)
+  for (const set of ['crictl', 'kubeadm'] as const) if (await hasSet(set)) sets.add(set)
+  return [...sets]
 }
 
 /** Kills the watcher's process group. The first process of the lab belongs to this group, and the lab ends with it. */

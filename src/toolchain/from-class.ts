@@ -11,7 +11,7 @@ import { downloadVerified, isUnreachable } from './download.ts'
 import { bytesReporter } from './from-download.ts'
 import { note, runStep } from './progress.ts'
 import { assetOf } from './publisher.ts'
-import { systemOf, upstreamOf } from './versions.ts'
+import { systemOf, uniqueName, upstreamOf } from './versions.ts'
 
 export interface ProgramSource {
   /** Host of the class's server, for messages. */
@@ -40,7 +40,9 @@ export async function copyFromClass(
   for (const name of wanted) {
     const sha256 = expectedOf(name, offered, acquisition)
     if (sha256 === null) continue
-    const { url, headers } = source.request(name)
+    const { url, headers } = source.request(
+      uniqueName(upstreamOf(name, acquisition.upstreams), name),
+    )
     const part = join(places.downloads, `${name}.copy.part`)
     try {
       await runStep(`copying ${name} from ${source.host}`, onProgress, async (say) => {
@@ -69,7 +71,10 @@ function expectedOf(
 ): string | null {
   const upstream = upstreamOf(name, upstreams)
   const found = offered.find(
-    (each) => each.name === name && each.arch === arch && each.version === upstream.version,
+    (each) =>
+      each.name === uniqueName(upstream, name) &&
+      each.arch === arch &&
+      each.version === upstream.version,
   )
   if (!found || systemOf(upstream) !== 'linux') return null
   const pinned = upstream.pins[arch][name]

@@ -147,8 +147,8 @@ interface GoModule {
   readonly signal?: AbortSignal | undefined
 }
 
-function moduleFolder({ name }: Upstream, modules = join(checkoutDir, 'toolchain')): string {
-  return join(modules, name)
+export function moduleFolder(upstream: Upstream, modules = join(checkoutDir, 'toolchain')): string {
+  return join(modules, upstream.module ?? upstream.name)
 }
 
 function ldflags(upstream: Upstream, arch: Arch): string {
@@ -200,7 +200,7 @@ function buildFailed(binary: string, said: readonly string[]): HalabError {
  */
 export async function spaceToBuild(go: Go, upstream: Upstream): Promise<number> {
   if (upstream.name === 'etcd') return ETCD_BUILD_BYTES
-  if (upstream.name !== 'kubernetes') return SET_BUILD_BYTES
+  if (!('kube-apiserver' in upstream.binaries)) return SET_BUILD_BYTES
   const sources = join(go.moduleCache, `k8s.io/kubernetes@v${upstream.version}`)
   const warm = await stat(sources).catch(() => null)
   return warm ? WARM_BUILD_BYTES : COLD_BUILD_BYTES

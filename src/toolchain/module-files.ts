@@ -1,4 +1,4 @@
-/** Copies YAML files that the programs need, such as Knative's manifests, from their Go modules into the cache. */
+/** Copies files that belong to the programs, such as Knative's manifests, from their Go modules into the cache. */
 import { access, mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import type { ToolchainPlaces } from './bin-dir.ts'
@@ -48,7 +48,7 @@ export async function fetchFiles(acquisition: Acquisition): Promise<void> {
  */
 async function copyYaml(from: string, to: string): Promise<void> {
   for (const entry of await readdir(from, { recursive: true, withFileTypes: true })) {
-    if (!entry.isFile() || !entry.name.endsWith('.yaml')) continue
+    if (!entry.isFile() || !/\.(yaml|proto)$/.test(entry.name)) continue
     const source = join(entry.parentPath, entry.name)
     const target = join(to, source.slice(from.length))
     await mkdir(dirname(target), { recursive: true, mode: 0o755 })

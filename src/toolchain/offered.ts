@@ -5,7 +5,14 @@ import type { OfferedProgram } from '../wire/class-api.ts'
 import { isThere, toolchainPlaces } from './bin-dir.ts'
 import { sha256Of } from './download.ts'
 import { readProvenance } from './provenance.ts'
-import { programSets, systemOf, thisArch, upstreams, type Upstream } from './versions.ts'
+import {
+  programSets,
+  systemOf,
+  thisArch,
+  uniqueName,
+  upstreams,
+  type Upstream,
+} from './versions.ts'
 
 export interface InstalledProgram extends OfferedProgram {
   readonly path: string
@@ -42,7 +49,14 @@ export function createOffer(
           const file = await stat(path)
           const { version } = upstream
           const sha256 = await sumOf(path, file)
-          found.push({ name, version, arch: thisArch(), size: file.size, sha256, path })
+          found.push({
+            name: uniqueName(upstream, name),
+            version,
+            arch: thisArch(),
+            size: file.size,
+            sha256,
+            path,
+          })
         }
       }
     }

@@ -11,6 +11,7 @@ const run = promisify(execFile)
 /** Arguments that print the version, for programs without `--version`. */
 const questions: Readonly<Record<string, readonly string[]>> = {
   kubectl: ['version', '--client'],
+  kubeadm: ['version', '--output=short'],
   etcdctl: ['version'],
   etcdutl: ['version'],
   coredns: ['-version'],

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { assetOf, parseChecksum } from './publisher.ts'
-import { fill, programSets, upstreamOf, upstreams } from './versions.ts'
+import { fill, programSets, uniqueName, upstreamOf, upstreams } from './versions.ts'
 
 const sum = 'a'.repeat(64)
 const other = 'b'.repeat(64)
@@ -48,8 +48,10 @@ test('a pinned checksum overrides that of the publisher', () => {
 
 test('every program belongs to one project, and all placeholders in patterns are filled', () => {
   const all = [...upstreams, ...Object.values(programSets)]
-  const names = all.flatMap(({ binaries }) => Object.keys(binaries))
-  // All programs of a lab are in one folder, so no two of them may have the same name.
+  const names = all.flatMap((each) =>
+    Object.keys(each.binaries).map((name) => uniqueName(each, name)),
+  )
+  // The server of a class offers all programs in one list.
   expect(new Set(names).size).toBe(names.length)
   for (const upstream of all) {
     const { file = '', checksums = '' } = upstream.download ?? {}

@@ -22,14 +22,16 @@ export async function resolveSets(
 /** Sets that are not in the cache, or not completely. */
 export async function missingSets(cache?: string): Promise<readonly ProgramSet[]> {
   const missing: ProgramSet[] = []
-  for (const set of SET_NAMES) {
-    const upstream = programSets[set]
-    const places = toolchainPlaces(cache, [upstream])
-    const programs = Object.keys(upstream.binaries).map((name) => isThere(join(places.bin, name)))
-    const whole = [...(await Promise.all(programs)), await hasFiles([upstream], places)]
-    if (!whole.every(Boolean)) missing.push(set)
-  }
+  for (const set of SET_NAMES) if (!(await hasSet(set, cache))) missing.push(set)
   return missing
+}
+
+/** Whether all programs and files of a set are in the cache. */
+export async function hasSet(set: ProgramSet, cache?: string): Promise<boolean> {
+  const upstream = programSets[set]
+  const places = toolchainPlaces(cache, [upstream])
+  const programs = Object.keys(upstream.binaries).map((name) => isThere(join(places.bin, name)))
+  return (await Promise.all([...programs, hasFiles([upstream], places)])).every(Boolean)
 }
 
 export interface SetFolders {

@@ -11,9 +11,14 @@ export type BinaryName = keyof typeof table.kubernetes.binaries | keyof typeof t
  * `{os}`, `{arch}` and `{binary}`, which `fill` replaces.
  */
 export interface Upstream {
-  /** Name of the project. The folder in `toolchain/` that has its Go module has the same name. */
   readonly name: string
   readonly version: string
+  /** The folder in `toolchain/` that has the project's Go module. If absent, it has the project's name. */
+  readonly module?: string
+  /** Set if the Go module uses the same versions of libraries as the one in this folder, to shorten its build. */
+  readonly librariesOf?: string
+  /** True if another project has programs with the same names. */
+  readonly sharesNames?: boolean
   /** True if the programs run on the user's machine instead of a lab's nodes. That machine does not always run Linux. */
   readonly onHost?: boolean
   /** The Go package from which each program is built, by the program's name. */
@@ -36,7 +41,7 @@ export interface Upstream {
   }
   /** True if release 3.5.1 is the Go module v0.305.1. Prometheus numbers its module in this way. */
   readonly hasZeroMajorModule?: boolean
-  /** Folders of Go modules whose YAML files the programs need, e.g. Knative's manifests. Subfolders are included. */
+  /** Folders of Go modules whose `.yaml` and `.proto` files are needed, e.g. Knative's manifests. Subfolders are included. */
   readonly files?: readonly { readonly module: string; readonly folder: string }[]
   readonly ldflags: readonly string[]
   /**
@@ -53,12 +58,21 @@ export const upstreams: readonly Upstream[] = [
 
 /** Sets of programs that are installed only when a lab needs them. */
 export const programSets: Readonly<Record<ProgramSet, Upstream>> = {
+  crictl: { name: 'crictl', ...table.crictl },
+  kubeadm: { name: 'kubeadm', module: 'kubernetes', ...table.kubernetes, ...table.kubeadm },
   coredns: { name: 'coredns', ...table.coredns },
   'metrics-server': { name: 'metrics-server', ...table['metrics-server'] },
   knative: { name: 'knative', ...table.knative },
   helm: { name: 'helm', ...table.helm },
   prometheus: { name: 'prometheus', ...table.prometheus },
   kind: { name: 'kind', ...table.kind },
+  'kubernetes-previous': {
+    name: 'kubernetes-previous',
+    sharesNames: true,
+    ...table.kubernetes,
+    binaries: { ...table.kubernetes.binaries, ...table.kubeadm.binaries },
+    ...table['kubernetes-previous'],
+  },
 }
 
 export const etcdVersion = table.etcd.version
@@ -74,6 +88,11 @@ export function upstreamOf(binary: string, all: readonly Upstream[] = upstreams)
       hint: `halab's programs are ${all.flatMap((upstream) => Object.keys(upstream.binaries)).join(', ')}.`,
     })
   return found
+}
+
+/** A name for a program that no program of another project has. */
+export function uniqueName({ sharesNames, version }: Upstream, binary: string): string {
+  return sharesNames ? `${binary}-${version}` : binary
 }
 
 /** The operating system that the programs are built for, as Go names it. */

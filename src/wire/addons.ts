@@ -2,9 +2,19 @@
  * The addons that a lab's definition may request besides the control plane. Each has a list of the addons that it
  * needs, and of programs other than those of the control plane. src/agent/boot/addons installs them.
  */
+import type { EngineName } from './lab.ts'
 
 /** Programs that are installed only when a lab needs them. Each is an entry in toolchain/versions.json. */
-export type ProgramSet = 'coredns' | 'metrics-server' | 'knative' | 'helm' | 'prometheus' | 'kind'
+export type ProgramSet =
+  | 'crictl'
+  | 'kubeadm'
+  | 'coredns'
+  | 'metrics-server'
+  | 'knative'
+  | 'helm'
+  | 'prometheus'
+  | 'kind'
+  | 'kubernetes-previous'
 
 interface AddonFacts {
   readonly needs: readonly Addon[]
@@ -13,13 +23,16 @@ interface AddonFacts {
 
 /**
  * An addon by its name. `linkerd` is what `linkerd install` installs, and `linkerd-ha` what `linkerd install --ha`
- * installs.
+ * installs. With `kubernetes-previous`, the cluster starts with the minor version before halab's own, and can be
+ * upgraded.
  */
 export type Addon =
   | 'kube-proxy'
   | 'dns'
   | 'metrics-server'
   | 'helm'
+  | 'kubeadm'
+  | 'kubernetes-previous'
   | 'prometheus'
   | 'knative'
   | 'linkerd'
@@ -31,6 +44,8 @@ export const ADDONS: Readonly<Record<Addon, AddonFacts>> = {
   // API servers reach metrics-server through its Service.
   'metrics-server': { needs: ['kube-proxy'], programs: ['metrics-server'] },
   helm: { needs: [], programs: ['helm'] },
+  kubeadm: { needs: [], programs: ['kubeadm'] },
+  'kubernetes-previous': { needs: ['kubeadm'], programs: ['kubernetes-previous'] },
   prometheus: { needs: [], programs: ['prometheus'] },
   // API servers reach Knative's webhook through its Service, and activators find the autoscaler by its DNS name.
   knative: { needs: ['dns'], programs: ['knative'] },
@@ -57,3 +72,18 @@ export function withNeeded(addons: readonly Addon[]): readonly Addon[] {
 export function programsOf(addons: readonly Addon[] = []): readonly ProgramSet[] {
   return [...new Set(withNeeded(addons).flatMap((addon) => ADDONS[addon].programs))]
 }
+
+/**
+ * The sets that must be installed for a lab with these `programs`. Every node has crictl. On the engine `kind`, the
+ * node image has crictl and kubeadm.
+ */
+export function setsToInstall(
+  programs: readonly ProgramSet[],
+  engine: EngineName = 'namespaces',
+): readonly ProgramSet[] {
+  const own = programs.filter((set) => set !== 'crictl')
+  return engine === 'kind' ? own.filter((set) => set !== 'kubeadm') : ['crictl', ...own]
+}
+
+/** Whether a set takes so long to build that tests install it only for a lab that needs it. */
+export const isCostly = (set: ProgramSet): boolean => set === 'kubernetes-previous'

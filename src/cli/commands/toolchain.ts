@@ -8,7 +8,7 @@ import {
   resolveToolchain,
   SET_NAMES,
 } from '../../toolchain/index.ts'
-import type { ProgramSet } from '../../wire/addons.ts'
+import { setsToInstall, type ProgramSet } from '../../wire/addons.ts'
 import { EXIT } from '../exit.ts'
 import { type Io, note, print, printJson } from '../io.ts'
 import { table } from '../table.ts'
@@ -40,7 +40,7 @@ export async function toolchain(
   if (all || named.length === 0) await installPackages(progress, io)
   const binaries = [
     ...(all || named.length === 0 ? await resolveToolchain(options) : []),
-    ...(await resolveSets(all ? SET_NAMES : named, options)),
+    ...(await resolveSets(all ? SET_NAMES : named.length > 0 ? named : setsToInstall([]), options)),
   ]
   if (io.json) printJson(io, { binaries })
   else

@@ -25,6 +25,9 @@ const INSTALL: Readonly<Record<Addon, InstallAddon>> = {
   'metrics-server': metricsServer,
   // Helm is a program on the workstation and needs nothing in the cluster.
   helm: async () => undefined,
+  // Both are programs on the nodes. The version of a cluster is chosen when its files are written.
+  kubeadm: async () => undefined,
+  'kubernetes-previous': async () => undefined,
   // The lab's set-up configures and starts Prometheus, because only the lab knows what it should collect.
   prometheus: async () => undefined,
 }
