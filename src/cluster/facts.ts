@@ -86,6 +86,14 @@ export const KUBELET_CONFIG = '/var/lib/kubelet/config.yaml'
 export const KUBELET_KUBECONFIG = '/etc/kubernetes/kubelet.conf'
 export const KUBELET_PKI = '/var/lib/kubelet/pki'
 /**
+ * Socket of the container runtime. /run/containerd is a link to its folder, because /run is not among the files that
+ * the agent can write.
+ */
+export const RUNTIME_SOCKET = '/var/lib/containerd/run/containerd.sock'
+export const RUNTIME_ENDPOINT = 'unix:///run/containerd/containerd.sock'
+/** Folder of the kubelet's volume plugins. kubeadm's manifest of the controller manager mounts a folder below it. */
+export const KUBERNETES_LIBEXEC = '/usr/libexec/kubernetes'
+/**
  * Socket that receives what programs on a node send to syslog. /dev/log is a link to it, because /dev is not among the
  * files that the agent can write.
  */

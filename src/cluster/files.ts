@@ -11,6 +11,7 @@ import {
   MANIFESTS,
   PKI,
   PORTS,
+  RUNTIME_ENDPOINT,
   WORKSTATION_KUBECONFIG,
 } from './facts.ts'
 import { kubeconfig } from './kubeconfig.ts'
@@ -203,6 +204,9 @@ function kubeletFiles(node: NodeSummary, own: KubeletCredentials, pki: Pki): Fil
     [client]: secret(own.kubeletClient.cert + own.kubeletClient.key),
     ...pair(`${KUBELET_PKI}/kubelet`, own.kubeletServing),
     [KUBELET_CONFIG]: readable(BUILT_IN + kubeletConfig()),
+    '/etc/crictl.yaml': readable(
+      `runtime-endpoint: ${RUNTIME_ENDPOINT}\nimage-endpoint: ${RUNTIME_ENDPOINT}\ntimeout: 10\n`,
+    ),
     [NETWORK_README]: readable(NETWORK_README_CONTENT),
   }
 }

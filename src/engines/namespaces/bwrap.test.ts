@@ -6,7 +6,7 @@ import { bwrapArgs } from './bwrap.ts'
 const sandbox = (node: NodeSummary, sizesTmpfs = true) =>
   bwrapArgs({
     ...{ node, links: ['bin'], folders: [], hostEtc: ['/etc/alternatives'] },
-    ...{ sizesTmpfs, statusFd: 3 },
+    ...{ libexec: ['git-core', 'kubernetes'], sizesTmpfs, statusFd: 3 },
   })
 const workstation: NodeSummary = { name: 'workstation', role: 'workstation', address: '172.30.0.2' }
 const controlPlane: NodeSummary = { name: 'cp-1', role: 'control-plane', address: '172.30.0.11' }
@@ -60,6 +60,14 @@ test('programs on a node reach its journal through /dev/log, but the workstation
   expect(args.slice(link - 2, link)).toEqual(['--symlink', SYSLOG_SOCKET])
   expect(link).toBeGreaterThan(args.indexOf('--dev'))
   expect(sandbox(workstation)).not.toContain('/dev/log')
+})
+
+test('a control plane can write to /usr/libexec/kubernetes, and keeps the host’s other programs there', () => {
+  const args = sandbox(controlPlane).join(' ')
+  expect(args).toContain('--symlink /opt/halab/usr/libexec/git-core /usr/libexec/git-core')
+  expect(args).not.toContain('/opt/halab/usr/libexec/kubernetes')
+  expect(args).toContain('cp-1/usr/libexec/kubernetes /usr/libexec/kubernetes --remount-ro')
+  expect(sandbox(workstation).join(' ')).not.toContain('libexec')
 })
 
 test('an older bubblewrap gets no options that it does not support', () => {

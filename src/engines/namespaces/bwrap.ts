@@ -1,7 +1,13 @@
 /**
  * A node's sandbox as bubblewrap arguments. The function is pure, so that what a node may see can be read and tested.
  */
-import { SPARE_FOLDERS, SYSLOG_SOCKET } from '../../cluster/facts.ts'
+import { posix } from 'node:path'
+import {
+  KUBERNETES_LIBEXEC,
+  RUNTIME_SOCKET,
+  SPARE_FOLDERS,
+  SYSLOG_SOCKET,
+} from '../../cluster/facts.ts'
 import type { NodeSummary } from '../../wire/lab.ts'
 import { paths } from './paths.ts'
 
@@ -36,6 +42,8 @@ export interface SandboxOptions {
   readonly folders: readonly string[]
   /** Paths of `HOST_ETC` that exist on the host. */
   readonly hostEtc: readonly string[]
+  /** Names in the host's /usr/libexec. Undefined if the host has no such folder. */
+  readonly libexec: readonly string[] | undefined
   /**
    * True if this version of bubblewrap has the option `--size`, which exists since 0.7. Ubuntu 22.04 has an older
    * version, with which a tmpfs may use half of the memory.
@@ -67,6 +75,7 @@ export function bwrapArgs(options: SandboxOptions): string[] {
     ...(learner ? [] : ['--symlink', SYSLOG_SOCKET, '/dev/log']),
     ...['--perms', '1777', ...size(256), '--tmpfs', '/tmp'],
     ...['--perms', '0755', ...size(64), '--tmpfs', '/run'],
+    ...(learner ? [] : ['--symlink', posix.dirname(RUNTIME_SOCKET), '/run/containerd']),
     ...['--bind', `${own}/etc`, '/etc', '--bind', `${own}/var`, '/var'],
     ...['--bind', `${own}/root`, '/root', '--bind', `${own}/home`, '/home'],
     ...(learner ? [] : SPARE_FOLDERS.flatMap((path) => ['--bind', own + path, path])),
@@ -78,11 +87,28 @@ export function bwrapArgs(options: SandboxOptions): string[] {
     ...['--ro-bind', paths.shownPrograms, '/opt/halab/bin'],
     ...['--ro-bind', paths.sources, '/opt/halab/src'],
     ...['--ro-bind', paths.nodeProgram, '/opt/halab/node'],
+    ...libexecArgs(options),
     ...['--ro-bind', paths.shownSockets, '/run/halab'],
     ...['--remount-ro', '/opt/halab', '--remount-ro', '/', '--chdir', '/'],
     ...['--json-status-fd', String(options.statusFd)],
     // Reports that the sandbox is complete, then keeps it alive and reaps orphans. As PID 1 it cannot be killed from
     // the node.
     ...['--as-pid-1', '--', '/bin/sh', '-c', 'echo up; while :; do sleep infinity & wait; done'],
+  ]
+}
+
+/**
+ * Gives a control plane a writable /usr/libexec/kubernetes. The host's /usr is read-only and has no such mount point. So
+ * /usr/libexec becomes a folder of links, which lead to a second view of the host's /usr.
+ */
+function libexecArgs({ node, libexec }: SandboxOptions): string[] {
+  if (node.role !== 'control-plane' || !libexec) return []
+  const links = libexec
+    .filter((name) => name !== posix.basename(KUBERNETES_LIBEXEC))
+    .flatMap((name) => ['--symlink', `/opt/halab/usr/libexec/${name}`, `/usr/libexec/${name}`])
+  return [
+    ...['--ro-bind', '/usr', '/opt/halab/usr', '--tmpfs', '/usr/libexec', ...links],
+    ...['--bind', paths.node(node.name) + KUBERNETES_LIBEXEC, KUBERNETES_LIBEXEC],
+    ...['--remount-ro', '/usr/libexec'],
   ]
 }

@@ -6,7 +6,7 @@ import { existsSync } from 'node:fs'
 import { copyFile, mkdir, readdir, rm, symlink } from 'node:fs/promises'
 import { networkInterfaces } from 'node:os'
 import links from '../../agent/programs/links.json' with { type: 'json' }
-import { AGENT_ADDRESS, SPARE_FOLDERS } from '../../cluster/facts.ts'
+import { AGENT_ADDRESS, KUBERNETES_LIBEXEC, SPARE_FOLDERS } from '../../cluster/facts.ts'
 import type { NodeSummary } from '../../wire/lab.ts'
 import { hasKubelet, layout, podCidr } from '../../cluster/layout.ts'
 import type { Cluster, Engine } from '../types.ts'
@@ -118,7 +118,8 @@ function podRoutes(of: NodeSummary, all: readonly NodeSummary[]): string[] {
 async function prepareFolders(node: NamespaceNode): Promise<void> {
   const folders = ['etc', 'var/lib', 'var/log', 'var/tmp', 'var/cache', 'root', 'home/learner']
   await Promise.all(folders.map((folder) => mkdir(node.path(`/${folder}`), { recursive: true })))
-  for (const folder of SPARE_FOLDERS) await mkdir(node.path(folder), { recursive: true })
+  for (const folder of [...SPARE_FOLDERS, KUBERNETES_LIBEXEC])
+    await mkdir(node.path(folder), { recursive: true })
   await symlink('/run', node.path('/var/run')).catch(() => undefined)
 }
 

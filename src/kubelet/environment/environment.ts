@@ -17,7 +17,7 @@ export interface EnvironmentSources {
   readonly allocatable: Allocatable
 }
 
-const BASE: Readonly<Record<string, string>> = {
+export const BASE: Readonly<Record<string, string>> = {
   PATH: '/opt/halab/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin',
   HOME: '/root',
   LANG: 'C.UTF-8',
