@@ -4,13 +4,14 @@
  */
 import type { LabTimers, NodeSummary, Topology } from '../wire/lab.ts'
 import { etcdCommand } from './etcd.ts'
-import { API_SERVER_GC, DEFAULT_TIMERS, ETCD_DATA, PKI, PORTS, VERSIONS } from './facts.ts'
+import { API_SERVER_GC, DEFAULT_TIMERS, ETCD_DATA, PKI, PORTS } from './facts.ts'
 import {
   apiServerCommand,
   controllerManagerCommand,
   FLEX_VOLUMES,
   schedulerCommand,
 } from './flags.ts'
+import { CURRENT, type Release } from './releases.ts'
 import { yamlOf } from './yaml.ts'
 
 const STATIC_PODS = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const
@@ -29,9 +30,10 @@ export function staticPodManifest(
   node: NodeSummary,
   topology: Topology,
   timers: LabTimers,
+  release: Release = CURRENT,
 ): string {
   const departures = departuresOf(name, timers).map((line) => `# ${line}\n`)
-  return departures.join('') + yamlOf(podOf(name, node, topology, timers))
+  return departures.join('') + yamlOf(podOf(name, node, topology, timers, release))
 }
 
 /** Returns comments for the top of a manifest. They explain how the manifest differs from kubeadm's. */
@@ -66,11 +68,13 @@ function podOf(
   node: NodeSummary,
   topology: Topology,
   timers: LabTimers,
+  { version, etcdTag }: Release,
 ): object {
+  const image = `registry.k8s.io/${name}:v${version}`
   switch (name) {
     case 'etcd':
       return pod(name, {
-        image: `registry.k8s.io/etcd:${VERSIONS.etcd}-0`,
+        image: `registry.k8s.io/etcd:${etcdTag}`,
         command: etcdCommand(node, topology, timers),
         requests: { cpu: '100m', memory: '100Mi' },
         probes: {
@@ -91,7 +95,7 @@ function podOf(
       })
     case 'kube-apiserver':
       return pod(name, {
-        image: kubernetesImage(name),
+        image,
         command: apiServerCommand(node, topology),
         env: Object.entries(API_SERVER_GC).map(([key, value]) => ({ name: key, value })),
         requests: { cpu: '250m' },
@@ -110,7 +114,7 @@ function podOf(
       })
     case 'kube-controller-manager':
       return pod(name, {
-        image: kubernetesImage(name),
+        image,
         command: controllerManagerCommand(timers),
         requests: { cpu: '200m' },
         probes: {
@@ -129,7 +133,7 @@ function podOf(
       })
     case 'kube-scheduler':
       return pod(name, {
-        image: kubernetesImage(name),
+        image,
         command: schedulerCommand(timers),
         requests: { cpu: '100m' },
         probes: {
@@ -187,10 +191,6 @@ const K8S_CERTS: Mount = {
 function kubeconfigMount(user: string): Mount {
   const path = `/etc/kubernetes/${user}.conf`
   return { name: 'kubeconfig', path, type: 'FileOrCreate', readOnly: true }
-}
-
-function kubernetesImage(name: StaticPodName): string {
-  return `registry.k8s.io/${name}:v${VERSIONS.kubernetes}`
 }
 
 function pod(name: StaticPodName, container: Container): object {

@@ -1,10 +1,13 @@
 import type { LabTimers, NodeName, Topology } from '../wire/lab.ts'
 import type { PemPair } from './certificates.ts'
+import type { Release } from './releases.ts'
 
 export interface ClusterSpec {
   readonly topology: Topology
   /** Timers that differ from Kubernetes' defaults. */
   readonly timers?: LabTimers
+  /** The version of Kubernetes that the cluster starts with. Default: the current one. */
+  readonly release?: Release
 }
 
 export interface NodeFile {

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { VERSIONS } from '../../cluster/facts.ts'
+import { ADDON_VERSIONS, VERSIONS } from '../../cluster/facts.ts'
+import { PREVIOUS } from '../../cluster/releases.ts'
 import { containerArgv } from '../environment/environment.ts'
 import { knownImages, repositoryOf, versionInstead } from './images.ts'
 
@@ -30,6 +31,14 @@ test('images of the control plane and the web server have a program whatever the
   expect(containerArgv({ name: 'main' }, shell, {})).toEqual(['bash'])
 })
 
+test.each(['kube-proxy', '/usr/local/bin/kube-proxy'])('the tag chooses what %s runs', (name) => {
+  const container = { name: 'main', command: [name, '--v=2'] }
+  const argvOf = (version: string) =>
+    containerArgv(container, knownImages()(`registry.k8s.io/kube-proxy:v${version}`)!, {})
+  expect(argvOf(VERSIONS.kubernetes)).toEqual(['kube-proxy', '--v=2'])
+  expect(argvOf(PREVIOUS.version)[0]).toBe('/opt/halab/sets/kubernetes-previous/kube-proxy')
+})
+
 test('Linkerd images are known only for the injector and the proxy', () => {
   const images = knownImages('/programs')
   const controller = 'cr.l5d.io/linkerd/controller:edge-26.6.3'
@@ -46,6 +55,8 @@ test.each([
   ['registry.k8s.io/etcd:3.5.21-0', VERSIONS.etcd],
   [`registry.k8s.io/kube-scheduler:v${VERSIONS.kubernetes}`, null],
   [`registry.k8s.io/etcd:${VERSIONS.etcd}-0`, null],
+  [`registry.k8s.io/kube-scheduler:v${PREVIOUS.version}`, null],
+  [`registry.k8s.io/coredns/coredns:${PREVIOUS.corednsTag}`, ADDON_VERSIONS.coredns],
   ['halab.dev/web:2', null],
 ])('the version that runs instead of %s is %s', (image, version) => {
   expect(versionInstead(image)).toBe(version)

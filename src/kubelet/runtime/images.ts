@@ -1,6 +1,7 @@
 /** Knows the images for which halab has a program. Containers of all other images are simulated. */
-import { VERSIONS } from '../../cluster/facts.ts'
+import { ADDON_VERSIONS, VERSIONS } from '../../cluster/facts.ts'
 import { KNATIVE_IMAGES } from '../../cluster/knative/index.ts'
+import { PREVIOUS } from '../../cluster/releases.ts'
 import type { KubeContainer } from '../../kube/index.ts'
 
 interface Program {
@@ -10,6 +11,8 @@ interface Program {
   readonly args: readonly string[]
   /** The image's variables. The container's own variables take precedence. */
   readonly env?: Readonly<Record<string, string>>
+  /** The commands by which a container can name the image's program. They are replaced with the entrypoint. */
+  readonly aliases?: readonly string[]
 }
 /** The container's own command and arguments. They are absent if the image's defaults apply. */
 type Invocation = Pick<KubeContainer, 'command' | 'args'>
@@ -18,8 +21,10 @@ export type ImageTable = (image: string, invocation?: Invocation) => Program | n
 
 /** Folder of halab's own programs on the node. */
 const HALAB_BIN = '/opt/halab/bin'
+/** Folder of the previous version's programs on the node. */
+const PREVIOUS_BIN = '/opt/halab/sets/kubernetes-previous'
 
-const CONTROL_PLANE = [
+export const CONTROL_PLANE = [
   'kube-apiserver',
   'kube-controller-manager',
   'kube-scheduler',
@@ -57,13 +62,13 @@ export function knownImages(
   isInstalled: (program: string) => boolean = () => true,
 ): ImageTable {
   const table = new Map<string, Program>([
-    ['registry.k8s.io/etcd', { entrypoint: ['etcd'], args: [] }],
+    ['registry.k8s.io/etcd', installedProgram('etcd')],
     ['halab.dev/web', { entrypoint: [`${programs}/halab-web`], args: [] }],
     // This image is for `kubectl debug`. It offers the programs in the node's /usr, like an image full of tools.
     ['halab.dev/shell', { entrypoint: [], args: ['bash'] }],
     ...CONTROL_PLANE.map((name): [string, Program] => [
       `registry.k8s.io/${name}`,
-      { entrypoint: [name], args: [] },
+      installedProgram(name),
     ]),
     ...Object.entries(OF_SOME_LABS)
       .filter(([, { program }]) => isInstalled(program))
@@ -72,11 +77,24 @@ export function knownImages(
         { entrypoint: [program], ...rest },
       ]),
   ])
+  const previous = new Map(
+    CONTROL_PLANE.map((name): [string, Program] => [
+      `registry.k8s.io/${name}:v${PREVIOUS.version}`,
+      installedProgram(name, `${PREVIOUS_BIN}/${name}`),
+    ]),
+  )
   const linkerd = linkerdImages(programs)
   return (image, invocation = {}) => {
     const repository = repositoryOf(image)
-    return table.get(repository) ?? linkerd.get(repository)?.(invocation) ?? null
+    return (
+      previous.get(image) ?? table.get(repository) ?? linkerd.get(repository)?.(invocation) ?? null
+    )
   }
+}
+
+/** A program that its image has in /usr/local/bin, as the images of Kubernetes and etcd do. */
+function installedProgram(name: string, onNode: string = name): Program {
+  return { entrypoint: [onNode], args: [], aliases: [name, `/usr/local/bin/${name}`] }
 }
 
 /**
@@ -98,11 +116,17 @@ function linkerdImages(
   ])
 }
 
-/** Returns the version that runs for an image of Kubernetes or etcd whose tag names another one. Null otherwise. */
+const ONLY_VERSIONS: ReadonlyMap<string, string> = new Map([
+  ['etcd', VERSIONS.etcd],
+  ['coredns/coredns', ADDON_VERSIONS.coredns],
+])
+
+/** Returns the version that runs for an image of Kubernetes, etcd or CoreDNS whose tag names another one. Null otherwise. */
 export function versionInstead(image: string): string | null {
-  const [, name = '', tagged] = /^registry\.k8s\.io\/([\w-]+):v?([\d.]+)/.exec(image) ?? []
+  const [, name = '', tagged] = /^registry\.k8s\.io\/([\w/-]+):v?([\d.]+)/.exec(image) ?? []
   const isKubernetes = CONTROL_PLANE.some((each) => each === name)
-  const own = isKubernetes ? VERSIONS.kubernetes : name === 'etcd' ? VERSIONS.etcd : null
+  if (isKubernetes && image.endsWith(`:v${PREVIOUS.version}`)) return null
+  const own = isKubernetes ? VERSIONS.kubernetes : (ONLY_VERSIONS.get(name) ?? null)
   return own === tagged ? null : own
 }
 

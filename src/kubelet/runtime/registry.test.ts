@@ -2,6 +2,7 @@ import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { ADDON_VERSIONS, VERSIONS } from '../../cluster/facts.ts'
+import { CURRENT, KUBEADM_ETCD_TAG, PREVIOUS } from '../../cluster/releases.ts'
 import { checkoutDir } from '../../paths.ts'
 import { pullFailure } from './registry.ts'
 
@@ -10,7 +11,7 @@ test.each([
   `registry.k8s.io/etcd:${VERSIONS.etcd}-0`,
   `registry.k8s.io/coredns/coredns:v${ADDON_VERSIONS.coredns}`,
   `registry.k8s.io/metrics-server/metrics-server:v${ADDON_VERSIONS['metrics-server']}`,
-  'registry.k8s.io/kube-scheduler:v1.36.0-rc.1',
+  `registry.k8s.io/etcd:${KUBEADM_ETCD_TAG}`,
   'registry.k8s.io/kube-proxy-amd64:v1.30.14',
   'registry.k8s.io/pause:3.10',
   'halab.dev/web:v3',
@@ -44,6 +45,15 @@ test.each([
   ['nginx::1', 'InvalidImageName'],
 ])('%s fails with %s', (image, reason) => {
   expect(pullFailure(image)?.reason).toBe(reason)
+})
+
+test('Kubernetes and etcd can be pulled only in the versions that the lab has', () => {
+  const scheduler = `registry.k8s.io/kube-scheduler:v${PREVIOUS.version}`
+  const etcd = `registry.k8s.io/etcd:${PREVIOUS.etcdTag}`
+  expect(pullFailure(scheduler, [CURRENT])?.message).toContain(`has only v${CURRENT.version}`)
+  expect(pullFailure(etcd, [CURRENT])?.reason).toBe('ErrImagePull')
+  for (const image of [scheduler, etcd]) expect(pullFailure(image, [PREVIOUS, CURRENT])).toBeNull()
+  expect(pullFailure('registry.k8s.io/kube-proxy:v1.38.0', [PREVIOUS, CURRENT])).not.toBeNull()
 })
 
 test('all images of the labs and lessons can be pulled', () => {

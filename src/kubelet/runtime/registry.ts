@@ -1,10 +1,11 @@
 /**
  * Says which images could not be pulled. A lab reaches no registry, so this goes by the name alone: it knows how the
- * tags of some common images look, and accepts all other images.
+ * tags of some common images look, and accepts all other images. Kubernetes and etcd can be pulled only in the versions
+ * that the lab has.
  */
-import { VERSIONS } from '../../cluster/facts.ts'
+import { CURRENT, KUBEADM_ETCD_TAG, RELEASES_OF_LAB, type Release } from '../../cluster/releases.ts'
 import { nearest } from '../../nearest.ts'
-import { repositoryOf } from './images.ts'
+import { CONTROL_PLANE, repositoryOf } from './images.ts'
 
 type HasTag = (tag: string) => boolean
 
@@ -14,7 +15,7 @@ const TAG = /^\w[\w.-]{0,127}$/
 
 /** Minor versions of Kubernetes after the lab's own that count as released: those of about a year. */
 const LATER_MINORS = 3
-const NEWEST_MINOR = Number(VERSIONS.kubernetes.split('.')[1]) + LATER_MINORS
+const NEWEST_MINOR = Number(CURRENT.version.split('.')[1]) + LATER_MINORS
 
 const like =
   (form: RegExp): HasTag =>
@@ -64,7 +65,10 @@ export interface PullFailure {
 }
 
 /** Says why an image cannot be pulled, in containerd's words. Null if the image may exist. */
-export function pullFailure(image: string): PullFailure | null {
+export function pullFailure(
+  image: string,
+  releases: readonly Release[] = RELEASES_OF_LAB,
+): PullFailure | null {
   const repository = repositoryOf(image)
   const [named = '', digest] = image.split('@')
   const tag = named === repository ? 'latest' : named.slice(repository.length + 1)
@@ -73,9 +77,22 @@ export function pullFailure(image: string): PullFailure | null {
     return { reason: 'InvalidImageName', message }
   }
   const full = withRegistry(repository)
-  if (digest !== undefined || exists(full, tag)) return null
-  const message = `failed to pull and unpack image "${full}:${tag}": failed to resolve reference: not found`
-  return { reason: 'ErrImagePull', message }
+  if (digest !== undefined) return null
+  const failed = (why: string): PullFailure => ({
+    reason: 'ErrImagePull',
+    message: `failed to pull and unpack image "${full}:${tag}": ${why}`,
+  })
+  if (!exists(full, tag)) return failed('failed to resolve reference: not found')
+  const own = ownTags(full, releases)
+  return own && !own.includes(tag) ? failed(`this lab has only ${own.join(', ')}`) : null
+}
+
+/** The tags that the lab has of a repository of Kubernetes or etcd. Null for all other repositories. */
+function ownTags(repository: string, releases: readonly Release[]): readonly string[] | null {
+  if (repository === 'registry.k8s.io/etcd')
+    return [KUBEADM_ETCD_TAG, ...releases.map(({ etcdTag }) => etcdTag)].toSorted()
+  const isKubernetes = CONTROL_PLANE.some((name) => repository === `registry.k8s.io/${name}`)
+  return isKubernetes ? releases.map(({ version }) => `v${version}`) : null
 }
 
 function exists(repository: string, tag: string): boolean {
@@ -90,7 +107,7 @@ function exists(repository: string, tag: string): boolean {
 }
 
 /** Completes a repository as container runtimes do: `nginx` is `docker.io/library/nginx`. */
-function withRegistry(repository: string): string {
+export function withRegistry(repository: string): string {
   const path = repository.replace(/^docker\.io\//, '')
   if (!path.includes('/')) return `docker.io/library/${path}`
   return /^(localhost|[^/]*[.:][^/]*)\//.test(path) ? path : `docker.io/${path}`

@@ -1,3 +1,4 @@
+import type { Release } from '../../../cluster/releases.ts'
 import type { KubeClient } from '../../../kube/index.ts'
 import type { Addon, ProgramSet } from '../../../wire/addons.ts'
 import type { BootedCluster } from '../boot.ts'
@@ -9,6 +10,8 @@ export interface AddonContext {
    */
   readonly client: KubeClient
   readonly booted: BootedCluster
+  /** The version of Kubernetes that the cluster starts with. */
+  readonly release: Release
   /** The folder `labs/<id>` of the checkout, as a path that the agent can open. */
   readonly labFolder: string
   /** Aborts when the lab ends or another addon has failed. */

@@ -9,8 +9,8 @@ import { isRolledOut } from './rollout.ts'
 const DNS_PORT = 53
 
 /** Installs CoreDNS, so that Pods can find Services by name. Its address is 10.96.0.10. */
-export async function dns({ client, booted, signal, until }: AddonContext): Promise<void> {
-  await applyObjects(client, dnsObjects(), { signal })
+export async function dns({ client, booted, release, signal, until }: AddonContext): Promise<void> {
+  await applyObjects(client, dnsObjects(release), { signal })
   await until('cluster DNS to be ready', async () =>
     isRolledOut(await client.get<V1Deployment>(DNS_DEPLOYMENT)),
   )

@@ -3,6 +3,7 @@
  * an administrator would do it. Each addon has a file of its own in this folder. The dependencies between addons are in
  * src/wire/addons.ts.
  */
+import { releaseOf } from '../../../cluster/releases.ts'
 import { HalabError } from '../../../errors.ts'
 import { paths } from '../../../engines/namespaces/paths.ts'
 import { withNeeded, type Addon } from '../../../wire/addons.ts'
@@ -55,6 +56,7 @@ export async function installAddons(options: AddonsOptions): Promise<void> {
   const context: AddonContext = {
     client,
     booted,
+    release: releaseOf(options.addons),
     labFolder,
     signal: AbortSignal.any([signal, failed.signal]),
     files: (set) => `${paths.setFiles}/${set}`,

@@ -6,8 +6,14 @@ import type { AddonContext } from './addon.ts'
 import { applyObjects } from './apply-objects.ts'
 
 /** Installs kube-proxy on every node of the cluster, for ClusterIPs and node ports. */
-export async function kubeProxy({ client, booted, signal, until }: AddonContext): Promise<void> {
-  await applyObjects(client, kubeProxyObjects(), { signal })
+export async function kubeProxy({
+  client,
+  booted,
+  release,
+  signal,
+  until,
+}: AddonContext): Promise<void> {
+  await applyObjects(client, kubeProxyObjects(release), { signal })
   const nodes = [...booted.cluster.nodes.values()].filter(hasKubelet)
   // Check all nodes with a single request, because the machine is busy starting the nodes.
   await until('kube-proxy to run on every node', async () => {
