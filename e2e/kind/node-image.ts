@@ -50,8 +50,8 @@ const SOURCES = '/etc/apt/sources.list.d/debian.sources'
 const UNWANTED = ['man', 'doc', 'locale', 'info']
 
 const OWN_PROGRAMS = ['balancer', 'pod-network', 'pause']
-/** The newest minor version of crictl that all Go module proxies have. It speaks CRI v1, as containerd does. */
-const CRI_TOOLS = '1.34.0'
+/** Program sets whose one program has the name of its set. */
+const SETS = ['coredns', 'crictl', 'kubeadm'] as const
 const COMPONENTS = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler']
 
 export interface Work {
@@ -127,13 +127,11 @@ async function gatherPrograms(context: string, work: Work): Promise<void> {
   const { say, signal } = work
   say("the course's programs")
   await resolveToolchain({ signal })
-  await resolveSets(['coredns', 'kind'], { signal })
+  await resolveSets([...SETS, 'kind'], { signal })
   const core = ['etcd', 'etcdctl', 'kube-proxy', 'kubectl', ...COMPONENTS]
   for (const name of core) await copyFile(join(binDir(), name), join(context, name))
-  await copyFile(join(setFolders('coredns').bin, 'coredns'), join(context, 'coredns'))
-  for (const [name, program] of Object.entries(await nodePrograms(work))) {
-    await copyFile(program, join(context, name))
-  }
+  for (const set of SETS) await copyFile(join(setFolders(set).bin, set), join(context, set))
+  await copyFile(await realKubelet(work), join(context, 'kubelet'))
   for (const name of OWN_PROGRAMS) await buildOwn(name, join(context, name), work)
 }
 
@@ -146,26 +144,13 @@ export async function buildOwn(name: string, to: string, { signal }: Work): Prom
   })
 }
 
-/**
- * Builds the other programs of the node image. The toolchain does not install them, because no lab runs them directly,
- * but it has modules with their versions and checksums.
- */
-async function nodePrograms(work: Work): Promise<Record<string, string>> {
-  const kubernetes = {
-    module: 'kubernetes',
-    folder: `kubernetes-${KUBERNETES}`,
-    flags: ['-ldflags', ldflags()],
-  }
-  const criTools = {
-    module: 'cri-tools',
-    folder: `cri-tools-${CRI_TOOLS}`,
-    flags: ['-ldflags', `-s -w -X=sigs.k8s.io/cri-tools/pkg/version.Version=v${CRI_TOOLS}`],
-  }
-  return {
-    kubelet: await built({ ...kubernetes, program: 'k8s.io/kubernetes/cmd/kubelet' }, work),
-    kubeadm: await built({ ...kubernetes, program: 'k8s.io/kubernetes/cmd/kubeadm' }, work),
-    crictl: await built({ ...criTools, program: 'sigs.k8s.io/cri-tools/cmd/crictl' }, work),
-  }
+/** Builds the real kubelet. The toolchain does not install it, because no lab runs it directly. */
+function realKubelet(work: Work): Promise<string> {
+  const source = { module: 'kubernetes', program: 'k8s.io/kubernetes/cmd/kubelet' }
+  return built(
+    { ...source, folder: `kubernetes-${KUBERNETES}`, flags: ['-ldflags', ldflags()] },
+    work,
+  )
 }
 
 interface Recipe {
