@@ -3,7 +3,7 @@ import packageFile from '../../package.json' with { type: 'json' }
 import { checkoutDir } from '../paths.ts'
 import { runStep } from '../toolchain/index.ts'
 import { systemPackages } from '../toolchain/system-packages.ts'
-import type { ProgramSet } from '../wire/addons.ts'
+import { type ProgramSet, setsToInstall } from '../wire/addons.ts'
 import type { Recipe } from './archive.ts'
 import { copies, textFile } from './files.ts'
 import { labSources } from './lab-sources.ts'
@@ -35,7 +35,7 @@ export async function labRecipe(
   const { arch } = request
   const system = await systemLayer(PACKAGES, request, work)
   const node = await nodeLayer(arch, work)
-  const programs = await programLayers([...new Set(labs.flat())], arch, work)
+  const programs = await programLayers(setsToInstall([...new Set(labs.flat())]), arch, work)
   const { golden, compiled } = await preparedLayers(labs, arch, work)
   const halab = await runStep("halab's files", work.onProgress, () => halabLayers(arch, work))
   return {

@@ -19,6 +19,7 @@ import {
   type PowerChange,
 } from '../units/index.ts'
 import { type KubeletSetting, startKubeletOf } from './own-kubelet.ts'
+import { serveRuntime } from './runtime-socket.ts'
 
 export interface NodeServices {
   readonly init: Init
@@ -44,6 +45,7 @@ export function createNodeServices(node: Node, options: ServiceOptions): NodeSer
    * kubelet.
    */
   let runtime: ContainerRuntime | undefined
+  const pulledImages = new Set<string>()
   let kubelet: Kubelet | undefined
   const init = createInit({
     node,
@@ -65,10 +67,11 @@ export function createNodeServices(node: Node, options: ServiceOptions): NodeSer
   async function start(): Promise<void> {
     if (node.role === 'workstation') return
     if (options.units.some(({ name }) => name === 'kubelet'))
-      runtime = createContainerRuntime(node, knownImages(undefined, isInstalled))
+      runtime = createContainerRuntime(node, knownImages(undefined, isInstalled), pulledImages)
     await Promise.all([
       init.boot(),
-      serveNodeTools(node, { init, power, runtime: () => runtime }),
+      serveNodeTools(node, { init, power }),
+      runtime && serveRuntime(runtime, options),
       exposeSsh(node, options.credentials.sshKey, options.socketDir),
     ])
   }

@@ -1,4 +1,4 @@
-/** `systemctl`, `journalctl` and `crictl` on a node: passes the command line on and prints the answer. */
+/** `systemctl` and `journalctl` on a node: passes the command line on and prints the answer. */
 import { connect } from 'node:net'
 import { frame, FRAME, frameReader } from '../ssh/protocol.ts'
 import { TOOL_SOCKET, type ToolHello } from './protocol.ts'
@@ -43,7 +43,6 @@ function nobody(program: string): string {
     return `${program}: the workstation ${why}. To use a node's ${program}, type: ssh cp-1 ${program}\n`
   }
   if (program === 'journalctl') return 'No journal files were found.\n'
-  if (program === 'crictl') return 'crictl: no container runtime runs on this machine\n'
   return "System has not been booted with systemd as init system (PID 1). Can't operate.\nFailed to connect to bus: Host is down\n"
 }
 const POWER = new Set(['shutdown', 'reboot', 'poweroff', 'halt', 'init', 'telinit'])

@@ -1,4 +1,4 @@
-/** The server side of `systemctl`, `journalctl` and `crictl` on a node. The frames are those of the lab's ssh. */
+/** The server side of `systemctl` and `journalctl` on a node. The frames are those of the lab's ssh. */
 import { once } from 'node:events'
 import type { Socket } from 'node:net'
 import type { Node } from '../../engines/types.ts'

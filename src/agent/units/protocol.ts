@@ -5,7 +5,7 @@
 export const TOOL_SOCKET = '/var/lib/systemd/private'
 
 export interface ToolHello {
-  /** Name of the program: `systemctl`, `journalctl` or `crictl`. */
+  /** Name of the program, such as `systemctl` or `journalctl`. */
   readonly program: string
   readonly argv: readonly string[]
   readonly terminal: boolean

@@ -1,7 +1,5 @@
-/** All programs on a node that use its init or its container runtime. */
+/** All programs on a node that use its init. */
 import type { Node } from '../../engines/types.ts'
-import type { ContainerRuntime } from '../../kubelet/index.ts'
-import { crictl } from './crictl.ts'
 import type { Init } from './init.ts'
 import { journalctl } from './journal/journalctl.ts'
 import { serveSyslog } from './journal/syslog.ts'
@@ -12,18 +10,14 @@ import { serviceCommand } from './service-command.ts'
 import { systemctl } from './systemctl.ts'
 
 /** Everything that is typed in a node's shells is recorded as done by the learner. */
-const LEARNER = 'learner'
+export const LEARNER = 'learner'
 
 export interface NodeTools {
   readonly init: Init
-  readonly runtime: () => ContainerRuntime | undefined
   readonly power: MachinePower
 }
 
-export async function serveNodeTools(
-  node: Node,
-  { init, runtime, power }: NodeTools,
-): Promise<void> {
+export async function serveNodeTools(node: Node, { init, power }: NodeTools): Promise<void> {
   const powerTools = POWER_PROGRAMS.map((name) => [name, powerTool(name, power)] as const)
   const control = systemctl(init, LEARNER, power)
   const tools = serveTools(node, {
@@ -33,7 +27,6 @@ export async function serveNodeTools(
     systemctl: control,
     service: serviceCommand(init, control),
     journalctl: journalctl(init),
-    crictl: crictl(runtime, LEARNER),
   })
   await Promise.all([tools, serveSyslog(node, init.journal)])
 }

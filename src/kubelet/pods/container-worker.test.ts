@@ -104,6 +104,22 @@ test('a Pod restarts completely in a new sandbox if its sandbox was ended on the
   expect(events.join()).toContain('SandboxChanged')
 })
 
+test('a container that has completed does not run again after it was removed on the node', async () => {
+  const runtime = createContainerRuntime(node, () => ({ entrypoint: ['sh', '-c'], args: [] }))
+  const containers = [
+    { name: 'main', image: 'test/sh:1', args: ['true'] },
+    { name: 'other', image: 'test/sh:1', args: ['exec sleep 1000'] },
+  ]
+  worker = workerOf(node, podOf({}, { containers, restartPolicy: 'OnFailure' }), { runtime })
+  await until(() => expect(main()?.state).toHaveProperty('terminated'))
+  await until(() => expect(node.started).toHaveLength(2))
+  runtime.forget(runtime.latest('uid', 'main')?.id ?? '')
+  await runtime.latest('uid', 'other')?.stop(0)
+  await until(() => expect(runtime.latest('uid', 'other')?.restart).toBe(1))
+  expect(node.started).toHaveLength(3)
+  expect(main()?.state).toHaveProperty('terminated')
+})
+
 test('a restarted kubelet finds a container that is still starting, and does not start a second one', async () => {
   const gate = Promise.withResolvers<void>()
   const slow = Object.create(node, {

@@ -56,7 +56,13 @@ export function createContainerWorker(
   /** The container's resources at the last sync. */
   let resources = granted()
 
-  const latest = () => runtime.latest(identity.uid, spec.name)
+  let seen: Container | undefined
+  /** Returns the last run. One that has ended for good still counts after `crictl rm`, so that it is not repeated. */
+  function latest(): Container | undefined {
+    const over = seen?.exit && !runsAgain(seen, seen.exit) ? seen : undefined
+    seen = runtime.latest(identity.uid, spec.name) ?? over
+    return seen
+  }
   const runsOfIt = () => runtime.containers(identity.uid).filter(({ name }) => name === spec.name)
   /**
    * `past` is the container's last run before the node lost its power. `lost` is the same run, but only if the
@@ -288,8 +294,7 @@ export function createContainerWorker(
   }
 
   function view(ended: boolean): ContainerView {
-    const runs = runsOfIt()
-    const [run, before] = [runs.at(-1), runs.at(-2)]
+    const [run, before] = [latest(), runsOfIt().at(-2)]
     const current = run ?? past
     const running = run !== undefined && !run.exit
     // A run that is being replaced shows as waiting and not as `terminated`. If the Pod's policy does not allow a

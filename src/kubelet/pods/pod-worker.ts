@@ -116,12 +116,14 @@ export function createPodWorker(
     }
     if (isTooOld()) return
     await mount()
-    const { address, isAnother } = await runtime.ensureSandbox({
-      ...identity,
+    const before = runtime.sandbox(identity.uid)
+    const { labels = {}, annotations = {} } = pod.metadata ?? {}
+    const { id, address } = await runtime.ensureSandbox({
+      ...{ ...identity, labels, annotations },
       hostname: hostnameOf(pod),
       network: networkOf(pod, runtime),
     })
-    if (isAnother) {
+    if (before && before.id !== id) {
       const message = 'Pod sandbox changed, it will be killed and re-created.'
       context.event(pod, 'Normal', 'SandboxChanged', message)
     }

@@ -1,31 +1,22 @@
 import { randomUUID } from 'node:crypto'
-import { readdirSync } from 'node:fs'
-import type { Node, Sandbox } from '../../engines/types.ts'
-import type { Activity } from '../common/activity.ts'
-import { nodeActivity } from '../common/activity.ts'
-import { runContainer } from './container.ts'
-import type { Container } from './container.ts'
-import type { ImageTable } from './images.ts'
+import type { Node } from '../../engines/types.ts'
+import { HalabError } from '../../errors.ts'
+import { type Activity, nodeActivity } from '../common/activity.ts'
 import { LOG_RESTARTS_KEPT } from '../common/limits.ts'
-import { dropDeadLinks, linkLog } from '../logs/log-links.ts'
-import { holdFolder, makeFolder, removeFrom } from '../common/node-files.ts'
-import type { HeldFolder } from '../common/node-files.ts'
-import { podAddresses } from './pod-addresses.ts'
+import { holdFolder, makeFolder } from '../common/node-files.ts'
+import { linkLog } from '../logs/log-links.ts'
 import type { ContainerSpec, PodIdentity } from './container-spec.ts'
+import { type Container, runContainer } from './container.ts'
+import type { ImageTable } from './images.ts'
+import { dropOldLogs, logFolder, logPath, removeLogs, runsBefore } from './pod-logs.ts'
+import {
+  type HeldSandbox,
+  type PodSandbox,
+  sandboxMaker,
+  type SandboxRequest,
+} from './sandboxes.ts'
 
-interface PodSandbox {
-  readonly pod: PodIdentity
-  /** The Pod's own address, or the node's address if the Pod is in the node's network. */
-  readonly address: string
-  /**
-   * True if this sandbox replaces one that was killed manually. All containers in the old sandbox were killed with it.
-   */
-  readonly isAnother?: true
-}
-interface SandboxRequest extends PodIdentity {
-  readonly hostname: string
-  readonly network: 'host' | 'own' | 'simulated'
-}
+export { logPath } from './pod-logs.ts'
 
 /**
  * The container runtime of one node, with the responsibilities that CRI gives it: it owns sandboxes, processes and
@@ -34,19 +25,30 @@ interface SandboxRequest extends PodIdentity {
 export interface ContainerRuntime extends AsyncDisposable {
   readonly node: Node
   readonly images: ImageTable
+  /** The images that were pulled or used on the node, as their names were written. */
+  readonly pulled: Set<string>
   readonly activity: Activity
   /** Id of the node's present boot. It changes after each loss of power. */
   readonly bootId: string
+  /** The Pods that kubelets have started. */
   pods(): readonly PodIdentity[]
   /** All known runs of the Pod's containers, with the oldest run first. */
   containers(podUid: string): readonly Container[]
   /** The last run of a container. */
   latest(podUid: string, name: string): Container | undefined
+  /** The Pod's last sandbox. */
   sandbox(podUid: string): PodSandbox | undefined
+  /** All sandboxes on the node. One that was replaced is kept as long as a run in it is known. */
+  sandboxes(): readonly PodSandbox[]
+  /** Returns the Pod's sandbox. If it has none that is ready, it gets a new one, with `attempt` increased. */
   ensureSandbox(request: SandboxRequest): Promise<PodSandbox>
+  /** Kills the containers in a sandbox and releases its network. `by` is recorded with their exits. */
+  stopSandbox(id: string, by?: string): Promise<void>
+  /** Stops a sandbox, and forgets it and its containers. */
+  removeSandbox(id: string, by?: string): Promise<void>
   /**
-   * Starts a container. Resolves once the container is running or has failed to start (see `exit`). Rejects only when
-   * `signal` aborts.
+   * Starts a container. Resolves once the container is running or has failed to start (see `exit`). Rejects when
+   * `signal` aborts, and with `sandbox-not-ready`.
    */
   start(
     pod: PodIdentity,
@@ -63,65 +65,53 @@ export interface ContainerRuntime extends AsyncDisposable {
   removeLogs(pod: PodIdentity, which: 'own' | 'others'): Promise<void>
 }
 
-interface PodRecord {
-  readonly identity: PodIdentity
-  readonly sandbox: Sandbox | undefined
-  readonly address: string
-  readonly ownsAddress: boolean
-  readonly containers: Container[]
-}
-
-const LOGS = '/var/log/pods'
-
-export function createContainerRuntime(node: Node, images: ImageTable): ContainerRuntime {
-  const records = new Map<string, PodRecord>()
+/** `pulled` is on the node's disk, so the caller keeps it from one boot to the next. */
+export function createContainerRuntime(
+  node: Node,
+  images: ImageTable,
+  pulled = new Set<string>(),
+): ContainerRuntime {
+  /** Both lists are in the order of creation. */
+  let sandboxes: readonly HeldSandbox[] = []
+  let runs: readonly Container[] = []
   /** Containers that are being started, by the Pod's uid and the container's name. */
   const starting = new Map<string, Promise<Container>>()
-  const addresses = podAddresses(node.podCidr)
+  const makeSandbox = sandboxMaker(node)
   const activity = nodeActivity(node)
 
-  async function ensureSandbox(request: SandboxRequest): Promise<PodSandbox> {
-    const before = records.get(request.uid)?.sandbox
-    const known = await held(request.uid)
-    const isAnother = before !== undefined && known?.sandbox === undefined
-    // Reuse the Pod's record, unless the Pod needs a sandbox and has none. For example, a Pod whose containers were all
-    // simulated has no sandbox, but needs one when the image of a container is changed to an image that runs as a
-    // process.
-    if (known && (known.sandbox || request.network !== 'own'))
-      return { pod: known.identity, address: known.address }
-    const { uid, namespace, name, hostname } = request
-    const ownsAddress = request.network !== 'host'
-    const kept = known?.ownsAddress ? known.address : undefined
-    const address = kept ?? (ownsAddress ? addresses.take() : node.address)
-    try {
-      const sandbox =
-        request.network === 'own' ? await node.sandbox({ id: uid, hostname, address }) : undefined
-      const identity = { uid, namespace, name }
-      const containers = known?.containers ?? []
-      records.set(uid, { identity, sandbox, address, ownsAddress, containers })
-      return { pod: identity, address, ...(isAnother && { isAnother }) }
-    } catch (error) {
-      if (ownsAddress && kept === undefined) addresses.release(address)
-      throw error
-    }
-  }
-
-  /**
-   * Returns the record of a Pod. If the Pod's sandbox was killed manually, its containers are stopped, and the record
-   * has no sandbox any more. The Pod then gets a new sandbox.
-   */
-  async function held(podUid: string): Promise<PodRecord | undefined> {
-    const known = records.get(podUid)
-    if (!known?.sandbox || known.sandbox.isHeld()) return known
-    await Promise.all(known.containers.map((container) => container.stop(0)))
-    await known.sandbox[Symbol.asyncDispose]()
-    const without = { ...known, sandbox: undefined }
-    records.set(podUid, without)
-    return without
-  }
-
+  const sandboxesOf = (podUid: string) => sandboxes.filter(({ pod }) => pod.uid === podUid)
+  const sandbox = (podUid: string) => sandboxes.findLast(({ pod }) => pod.uid === podUid)
+  const containers = (podUid: string) => runs.filter(({ sandbox }) => sandbox.pod.uid === podUid)
   const latest = (podUid: string, name: string) =>
-    records.get(podUid)?.containers.findLast((container) => container.name === name)
+    runs.findLast((run) => run.sandbox.pod.uid === podUid && run.name === name)
+
+  async function ensureSandbox(request: SandboxRequest): Promise<PodSandbox> {
+    const last = sandbox(request.uid)
+    if (last?.isReady) {
+      // A Pod whose containers were all simulated needs a network when one of them gets an image with a program.
+      if (request.network === 'own') await last.connect()
+      return last
+    }
+    if (last) await stopSandbox(last.id)
+    const created = await makeSandbox(request, last)
+    sandboxes = [...sandboxes, created]
+    return created
+  }
+
+  async function stopSandbox(id: string, by?: string): Promise<void> {
+    const found = sandboxes.find((each) => each.id === id)
+    await found?.stop(async () => {
+      const begun = [...starting].filter(([key]) => key.startsWith(`${found.pod.uid}/`))
+      await Promise.allSettled(begun.map(([, run]) => run))
+      await Promise.all(runs.filter((run) => run.sandbox === found).map((run) => run.stop(0, by)))
+    })
+  }
+
+  async function removeSandbox(id: string, by?: string): Promise<void> {
+    await stopSandbox(id, by)
+    sandboxes = sandboxes.filter((each) => each.id !== id)
+    runs = runs.filter((run) => run.sandbox.id !== id)
+  }
 
   /**
    * Starts a container, unless it is running already. A kubelet may stop while it starts a container, and the next
@@ -150,112 +140,57 @@ export function createContainerRuntime(node: Node, images: ImageTable): Containe
     spec: Omit<ContainerSpec, 'restart'>,
     signal: AbortSignal,
   ): Promise<Container> {
-    const record = records.get(pod.uid)
-    if (!record) throw new Error(`no sandbox for Pod ${pod.namespace}/${pod.name}`)
-    const folder = `${logFolder(pod)}/${spec.name}`
-    makeFolder(node, folder)
-    using logs = holdFolder(node, folder)
-    const before = record.containers.findLast((container) => container.name === spec.name)
-    const restart = before ? before.restart + 1 : runsBefore(logs.path)
+    const place = sandbox(pod.uid)
+    if (!place?.isReady) {
+      const message = `the sandbox of Pod ${pod.namespace}/${pod.name} is not running`
+      throw new HalabError('sandbox-not-ready', message)
+    }
+    makeFolder(node, logFolder(pod, spec.name))
+    using logs = holdFolder(node, logFolder(pod, spec.name))
+    const before = latest(pod.uid, spec.name)
+    const restart = before ? before.restart + 1 : runsBefore(logs)
     const log = logPath(pod, spec.name, restart)
+    pulled.add(spec.image)
     const container = await runContainer({
-      node,
-      activity,
-      pod,
-      sandbox: record.sandbox,
+      ...{ node, activity, sandbox: place, signal },
       spec: { ...spec, restart },
       logPath: log,
-      signal,
     })
-    record.containers.push(container)
-    await dropOldRuns(record, spec.name, logs)
+    runs = [...runs, container]
+    dropOldRuns(pod.uid, spec.name)
+    await dropOldLogs(logs, restart)
     await linkLog(node, { pod, container: spec.name, containerId: container.id, log })
     return container
   }
 
-  async function remove(podUid: string): Promise<void> {
-    const record = records.get(podUid)
-    if (!record) return
-    await Promise.all(record.containers.map((container) => container.stop(0)))
-    const released = releaseNetwork(podUid)
-    records.delete(podUid)
-    await released
+  /** Forgets a container's older runs, and the Pod's earlier sandboxes in which no known run is left. */
+  function dropOldRuns(podUid: string, name: string): void {
+    const ofContainer = containers(podUid).filter((run) => run.name === name)
+    for (const old of ofContainer.slice(0, -LOG_RESTARTS_KEPT)) forget(old.id)
+    const earlier = sandboxesOf(podUid).slice(0, -1)
+    const unused = earlier.filter((each) => !runs.some((run) => run.sandbox === each))
+    sandboxes = sandboxes.filter((each) => !unused.includes(each))
   }
 
-  async function releaseNetwork(podUid: string): Promise<void> {
-    const record = records.get(podUid)
-    if (!record) return
-    // Change the record first, so that a second call releases nothing: the address may belong to another Pod by then.
-    records.set(podUid, { ...record, sandbox: undefined, ownsAddress: false })
-    await record.sandbox?.[Symbol.asyncDispose]()
-    if (record.ownsAddress) addresses.release(record.address)
+  function forget(containerId: string): void {
+    runs = runs.filter(({ id, exit }) => id !== containerId || exit === null)
   }
 
-  async function removeLogs(pod: PodIdentity, which: 'own' | 'others'): Promise<void> {
-    using logs = holdFolder(node, LOGS)
-    const prefix = `${pod.namespace}_${pod.name}_`
-    for (const name of readdirSync(logs.path)) {
-      if (!name.startsWith(prefix) || (name === prefix + pod.uid) !== (which === 'own')) continue
-      await removeFrom(logs, name)
-    }
-    await dropDeadLinks(node)
+  async function removeAll(some: readonly PodSandbox[]): Promise<void> {
+    await Promise.all(some.map(({ id }) => removeSandbox(id)))
   }
 
   return {
-    node,
-    images,
-    activity,
-    bootId: randomUUID(),
-    pods: () => [...records.values()].map((record) => record.identity),
-    containers: (podUid) => records.get(podUid)?.containers ?? [],
-    latest,
-    sandbox(podUid) {
-      const record = records.get(podUid)
-      return record && { pod: record.identity, address: record.address }
+    ...{ node, images, pulled, activity, bootId: randomUUID() },
+    ...{ containers, latest, sandbox, ensureSandbox, stopSandbox, removeSandbox, start, forget },
+    pods() {
+      const managed = sandboxes.filter(({ request }) => !request.unmanaged)
+      return [...new Map(managed.map(({ pod }) => [pod.uid, pod])).values()]
     },
-    ensureSandbox,
-    start,
-    forget(containerId) {
-      for (const { containers } of records.values()) {
-        const at = containers.findIndex(({ id, exit }) => id === containerId && exit !== null)
-        if (at >= 0) containers.splice(at, 1)
-      }
-    },
-    releaseNetwork,
-    remove,
-    removeLogs,
-    async [Symbol.asyncDispose]() {
-      await Promise.all([...records.keys()].map(remove))
-    },
-  }
-}
-
-function logFolder(pod: PodIdentity): string {
-  return `${LOGS}/${pod.namespace}_${pod.name}_${pod.uid}`
-}
-
-/** Returns the path of a run's log on the node. `restart` is 0 for the container's first run. */
-export function logPath(pod: PodIdentity, container: string, restart: number): string {
-  return `${logFolder(pod)}/${container}/${restart}.log`
-}
-
-/**
- * Returns how often a container ran before the node was powered off. Only the container's logs show that, because they
- * survive a power-off.
- */
-function runsBefore(folder: string): number {
-  const runs = readdirSync(folder).map((name) => /^(\d+)\.log$/.exec(name)?.[1])
-  return Math.max(-1, ...runs.filter((run) => run !== undefined).map(Number)) + 1
-}
-
-async function dropOldRuns(record: PodRecord, name: string, logs: HeldFolder): Promise<void> {
-  const runs = record.containers.filter((container) => container.name === name)
-  for (const old of runs.slice(0, -LOG_RESTARTS_KEPT)) {
-    if (old.exit) record.containers.splice(record.containers.indexOf(old), 1)
-  }
-  const oldest = (runs.at(-1)?.restart ?? 0) - LOG_RESTARTS_KEPT + 1
-  for (const file of readdirSync(logs.path)) {
-    const run = /^(\d+)\.log/.exec(file)?.[1]
-    if (run !== undefined && Number(run) < oldest) await removeFrom(logs, file)
+    sandboxes: () => sandboxes,
+    releaseNetwork: (podUid) => stopSandbox(sandbox(podUid)?.id ?? ''),
+    remove: (podUid) => removeAll(sandboxesOf(podUid)),
+    removeLogs: (pod, which) => removeLogs(node, pod, which),
+    [Symbol.asyncDispose]: () => removeAll(sandboxes),
   }
 }

@@ -3,6 +3,8 @@ import type { ProcessSpec } from '../../engines/types.ts'
 import type { TerminationMessage } from './termination-message.ts'
 
 export interface ContainerSpec {
+  /** Id of the run. If absent, the runtime chooses one. */
+  readonly id?: string
   readonly name: string
   readonly image: string
   /** Number of the run, which is 0 for the first run. */

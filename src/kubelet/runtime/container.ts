@@ -1,7 +1,7 @@
 import { createHash, randomBytes } from 'node:crypto'
 import { constants } from 'node:os'
 import { setTimeout as delay } from 'node:timers/promises'
-import type { ExitStatus, Node, ProcessSpec, RunningProcess, Sandbox } from '../../engines/types.ts'
+import type { ExitStatus, Node, ProcessSpec, RunningProcess } from '../../engines/types.ts'
 import { errorBody } from '../../errors.ts'
 import type { Activity } from '../common/activity.ts'
 import { type ContainerConsole, startInteractive } from './container-console.ts'
@@ -20,7 +20,8 @@ import {
 } from '../common/limits.ts'
 import { startError } from './start-error.ts'
 import { readLastWords } from './termination-message.ts'
-import type { ContainerSpec, PodIdentity } from './container-spec.ts'
+import type { ContainerSpec } from './container-spec.ts'
+import type { HeldSandbox, PodSandbox } from './sandboxes.ts'
 
 export interface ContainerExit {
   readonly exitCode: number
@@ -40,6 +41,8 @@ export interface Container {
   readonly image: string
   readonly restart: number
   readonly simulated: boolean
+  readonly sandbox: PodSandbox
+  readonly spec: ContainerSpec
   /** The running process and its environment; null for a simulated container and for one that could not start. */
   readonly process: {
     readonly running: RunningProcess
@@ -83,8 +86,7 @@ export function inContainer({ running, env, cwd }: NonNullable<Container['proces
 export interface ContainerRequest {
   readonly node: Node
   readonly activity: Activity
-  readonly pod: PodIdentity
-  readonly sandbox: Sandbox | undefined
+  readonly sandbox: HeldSandbox
   readonly spec: ContainerSpec
   readonly logPath: string
   readonly signal: AbortSignal
@@ -127,7 +129,7 @@ async function runProcess(request: ContainerRequest, log: ContainerLog): Promise
     ...(cwd && { cwd }),
     ...(mounts && { mounts }),
     ...(pidsOf && { pidsOf }),
-    ...(sandbox && { sandbox }),
+    ...(sandbox.network && { sandbox: sandbox.network }),
   }
   try {
     if (stdin || tty) {
@@ -159,7 +161,7 @@ async function runProcess(request: ContainerRequest, log: ContainerLog): Promise
 
 async function runSimulated(request: ContainerRequest, log: ContainerLog): Promise<Container> {
   const { spec, signal } = request
-  const draw = createHash('md5').update(`${request.pod.uid}/${spec.name}`).digest()[0] ?? 0
+  const draw = createHash('md5').update(`${request.sandbox.pod.uid}/${spec.name}`).digest()[0] ?? 0
   const range = SIMULATED_START_MAX_MS - SIMULATED_START_MIN_MS
   const startMs = SIMULATED_START_MIN_MS + (range * draw) / 255
   if (!spec.completes) await delay(startMs, undefined, { signal })
@@ -181,7 +183,7 @@ interface Begun {
 }
 
 function container(
-  { spec, activity, node }: ContainerRequest,
+  { spec, sandbox, activity, node }: ContainerRequest,
   log: ContainerLog,
   {
     startedAt,
@@ -213,11 +215,13 @@ function container(
     if (!exit) kill('SIGKILL', by)
   }
   return {
-    id: randomBytes(32).toString('hex'),
+    id: spec.id ?? randomBytes(32).toString('hex'),
     name: spec.name,
     image: spec.image,
     restart: spec.restart,
     simulated: !spec.process,
+    sandbox,
+    spec,
     process,
     startedAt,
     findings: { started: false, ready: false },

@@ -1,8 +1,8 @@
 import { HalabError } from '../../errors.ts'
 
 export interface PodAddresses {
-  /** Returns a free address. Throws `no-pod-address` if all addresses are in use. */
-  take(): string
+  /** Returns a free address, which is `preferred` if possible. Throws `no-pod-address` if all addresses are in use. */
+  take(preferred?: string): string
   release(address: string): void
 }
 
@@ -17,8 +17,13 @@ export function podAddresses(podCidr: string): PodAddresses {
   const prefix = match[1] ?? ''
   const used = new Set<number>()
   let next = FIRST
+  const hostOf = (address: string) => Number(address.slice(prefix.length + 1))
   return {
-    take() {
+    take(preferred) {
+      if (preferred?.startsWith(`${prefix}.`) && !used.has(hostOf(preferred))) {
+        used.add(hostOf(preferred))
+        return preferred
+      }
       for (let tried = FIRST; tried <= LAST; tried++) {
         const host = next
         next = next === LAST ? FIRST : next + 1
@@ -29,7 +34,7 @@ export function podAddresses(podCidr: string): PodAddresses {
       throw new HalabError('no-pod-address', `all addresses of ${podCidr} are in use`)
     },
     release(address) {
-      used.delete(Number(address.slice(prefix.length + 1)))
+      used.delete(hostOf(address))
     },
   }
 }

@@ -1,0 +1,39 @@
+/**
+ * The socket on which a node's container runtime serves crictl and kubeadm. Most labs never use it, so gRPC is loaded
+ * only for the first client.
+ */
+import { RUNTIME_SOCKET } from '../../cluster/facts.ts'
+import { paths } from '../../engines/namespaces/paths.ts'
+import type { CriServer } from '../../kubelet/cri/index.ts'
+import type { ContainerRuntime } from '../../kubelet/index.ts'
+import type { Addon } from '../../wire/addons.ts'
+import { listenOnNode } from '../units/node-socket.ts'
+import { LEARNER } from '../units/serve.ts'
+
+/** Listens until the node loses its power. */
+export async function serveRuntime(
+  runtime: ContainerRuntime,
+  { addons, socketDir }: { readonly addons: readonly Addon[]; readonly socketDir: string },
+): Promise<void> {
+  const { node } = runtime
+  const { poweredOff } = node
+  let loading: Promise<CriServer | undefined> | undefined
+
+  async function load(): Promise<CriServer | undefined> {
+    try {
+      const { createCriServer, PROTO_IN_SET } = await import('../../kubelet/cri/index.ts')
+      const proto = `${paths.setFiles}/crictl/${PROTO_IN_SET}`
+      return createCriServer({ runtime, proto, socketDir, by: LEARNER, signal: poweredOff })
+    } catch (error) {
+      console.error(`${node.name} cannot serve CRI:`, error)
+      return undefined
+    }
+  }
+
+  await listenOnNode(node, { path: RUNTIME_SOCKET, mode: 0o660 }, (socket) => {
+    loading ??= load()
+    void loading.then((server) => (server ? server.serve(socket) : socket.destroy()))
+  })
+  // kubeadm waits only 2 s for the runtime's first answer. On a busy machine, loading may take longer.
+  if (addons.includes('kubeadm')) loading ??= load()
+}
