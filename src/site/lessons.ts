@@ -53,9 +53,10 @@ export async function courseLessons(): Promise<readonly Lesson[]> {
 export async function courseOutline(): Promise<CourseOutline> {
   return (await courseModules())
     .filter(({ lessons }) => lessons.length > 0)
-    .map(({ label, track, lessons }) => ({
+    .map(({ label, track, electives, lessons }) => ({
       label,
       ...(track && { track }),
+      ...(electives && { electives }),
       lessons: lessons.map(({ description: _about, minutes: _minutes, ...lesson }) => lesson),
     }))
 }

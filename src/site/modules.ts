@@ -9,6 +9,8 @@ export interface Module {
    * track does not take the certificate from a learner who has earned it.
    */
   readonly track?: string
+  /** Labs of the module that the certificate does not need. A lab that is added to a released module belongs here. */
+  readonly electives?: readonly string[]
 }
 
 /** The course's modules, in reading order. */
@@ -20,5 +22,16 @@ export const modules: readonly Module[] = [
   { id: 'nodes', label: 'Nodes and workloads' },
   { id: 'knative', label: 'Knative Serving', optional: 'if you run Knative', track: 'add-ons' },
   { id: 'linkerd', label: 'Linkerd', optional: 'if you run Linkerd', track: 'add-ons' },
-  { id: 'production', label: 'In production', track: 'production' },
+  {
+    id: 'production',
+    label: 'In production',
+    track: 'production',
+    electives: [
+      'three-machines',
+      'three-machines-external-etcd',
+      'kubeadm-replace',
+      'certificates-expire',
+      'kubeadm-upgrade',
+    ],
+  },
 ]

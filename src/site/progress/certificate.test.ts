@@ -90,3 +90,12 @@ test('the lab of a split lesson is listed once', () => {
   const [module] = certificateOf([{ label: 'M', lessons }], known, () => 3).modules
   expect(module).toMatchObject({ labs: { done: 1, of: 1 }, passed: [{ title: 'A' }] })
 })
+
+test('a certificate does not need an elective lab, and an elective does not replace another lab', () => {
+  const lesson = (lab: string) => ({ id: lab, href: `/${lab}/`, title: lab, lab, questions: [] })
+  const lessons = [lesson('drills'), lesson('upgrade')]
+  const withElective = [...course, { label: 'P', track: 'p', electives: ['upgrade'], lessons }]
+  const isEarned = (lab: string) =>
+    certificateOf(withElective, { ...known, passedLabs: ['tour', 'quorum', lab] }, () => 7).complete
+  expect([isEarned('drills'), isEarned('upgrade')]).toEqual([true, false])
+})

@@ -20,7 +20,7 @@ export interface CertifiedModule {
   readonly passed: readonly PassedLab[]
 }
 export interface Certificate {
-  /** True if the labs of all modules without a track were passed, and those of one whole track. */
+  /** True if the labs of all modules without a track were passed, and those of one track, except for electives. */
   readonly complete: boolean
   readonly tallies: Tallies
   readonly modules: readonly CertifiedModule[]
@@ -45,7 +45,9 @@ function isComplete(course: CourseOutline, { passedLabs }: Known): boolean {
   const labsOf = (track: string | undefined) =>
     course
       .filter((module) => module.track === track)
-      .flatMap(({ lessons }) => lessons.flatMap(({ lab }) => lab ?? []))
+      .flatMap(({ lessons, electives = [] }) =>
+        lessons.flatMap(({ lab }) => lab ?? []).filter((lab) => !electives.includes(lab)),
+      )
   const arePassed = (labs: readonly string[]) =>
     labs.length > 0 && labs.every((lab) => passedLabs.includes(lab))
   const tracks = course.flatMap(({ track }) => track ?? [])

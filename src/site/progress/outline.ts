@@ -23,6 +23,8 @@ export interface OutlineModule {
   readonly label: string
   /** The certificate needs only one of the course's tracks; see `../modules.ts`. */
   readonly track?: string
+  /** Labs that the certificate does not need. */
+  readonly electives?: readonly string[]
   readonly lessons: readonly OutlineLesson[]
 }
 export type CourseOutline = readonly OutlineModule[]
