@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { drawLabs } from './drawn-labs.ts'
+import { drawLabs, withOneKubeadmLab } from './drawn-labs.ts'
 
 const labsOf = (module: string, length: number) =>
   Array.from({ length }, (_, index) => ({ id: `${module}-${index}`, module }))
@@ -26,4 +26,17 @@ test('every lab is drawn within a few commits', () => {
 
 test('a course with a single lab still has its gate', () => {
   expect(drawLabs(labsOf('etcd', 1), 'a')).toEqual(['etcd-0'])
+})
+
+test('one lab with kubeadm is tested, each in turn, but never one with costly programs', () => {
+  const labs = [
+    ...SHORT,
+    { id: 'join', module: 'production', addons: ['kubeadm'] },
+    { id: 'renew', module: 'production', addons: ['dns', 'kubeadm'] },
+    { id: 'upgrade', module: 'production', addons: ['kubernetes-previous'] },
+  ] as const
+  const kept = KEYS.map((key) => withOneKubeadmLab(labs, key).slice(SHORT.length))
+  expect(new Set(kept.map((each) => each.map(({ id }) => id).join()))).toEqual(
+    new Set(['join', 'renew']),
+  )
 })

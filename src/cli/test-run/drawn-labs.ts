@@ -1,10 +1,10 @@
-/** Chooses the labs whose gate `halab test` runs. The gate of all labs takes too long to run it for every commit. */
+/** Chooses the labs whose lessons and gates `halab test` runs. All of them would take too long for every commit. */
 import { execFile } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { promisify } from 'node:util'
 import { loadLabs } from '../../grading/labs/load.ts'
 import { checkoutDir } from '../../paths.ts'
-import type { LabSummary } from '../../wire/lab.ts'
+import { type Addon, isCostly, programsOf } from '../../wire/addons.ts'
 
 /** One lab in this many is drawn. */
 const ONE_IN = 3
@@ -13,7 +13,11 @@ const LONG_MODULE = 'production'
 /** The folders on which the result of a gate depends. */
 const SOURCES = ['src', 'labs', 'graders', 'toolchain']
 
-type Drawable = Pick<LabSummary, 'id' | 'module'>
+interface Drawable {
+  readonly id: string
+  readonly module: string
+  readonly addons?: readonly Addon[]
+}
 
 const hash = (text: string): string => createHash('sha256').update(text).digest('hex')
 
@@ -23,16 +27,30 @@ const hash = (text: string): string => createHash('sha256').update(text).digest(
  * same key gives the same labs.
  */
 export function drawLabs(labs: readonly Drawable[], key: string): readonly string[] {
-  const lot = ({ id }: Drawable): string => hash(`${key} ${id}`)
-  const draw = (some: readonly Drawable[], count: number): string[] => {
-    const drawn = new Set(some.toSorted((a, b) => (lot(a) < lot(b) ? -1 : 1)).slice(0, count))
-    return some.filter((lab) => drawn.has(lab)).map(({ id }) => id)
-  }
   const { long = [], short = [] } = Object.groupBy(labs, ({ module }) =>
     module === LONG_MODULE ? 'long' : 'short',
   )
-  const first = draw(long, 1)
-  return [...first, ...draw(short, Math.max(0, Math.ceil(short.length / ONE_IN) - first.length))]
+  const first = draw(long, 1, key)
+  const others = draw(short, Math.max(0, Math.ceil(short.length / ONE_IN) - first.length), key)
+  return [...first, ...others].map(({ id }) => id)
+}
+
+/**
+ * Leaves out all labs with kubeadm except one, because each of them takes minutes. A lab whose programs take long to
+ * build is never the one.
+ */
+export function withOneKubeadmLab(labs: readonly Drawable[], key: string): readonly Drawable[] {
+  const withKubeadm = labs.filter(({ addons }) => programsOf(addons).includes('kubeadm'))
+  const affordable = withKubeadm.filter(({ addons }) => !programsOf(addons).some(isCostly))
+  const [drawn] = draw(affordable, 1, key)
+  return labs.filter((lab) => lab === drawn || !withKubeadm.includes(lab))
+}
+
+/** Returns `count` of the labs, in their order. */
+function draw(labs: readonly Drawable[], count: number, key: string): readonly Drawable[] {
+  const lot = ({ id }: Drawable): string => hash(`${key} ${id}`)
+  const drawn = new Set(labs.toSorted((a, b) => (lot(a) < lot(b) ? -1 : 1)).slice(0, count))
+  return labs.filter((lab) => drawn.has(lab))
 }
 
 /**
@@ -47,8 +65,11 @@ export async function keyOfCommit(): Promise<string> {
   )
 }
 
-/** All labs that can be loaded. A unit test fails if one of them cannot. */
-export async function allLabs(): Promise<readonly Drawable[]> {
+/** The labs that the tests use for this key. Labs that cannot be loaded are left out; a unit test fails for them. */
+export async function testedLabs(key: string): Promise<readonly Drawable[]> {
   const { labs } = await loadLabs(checkoutDir)
-  return labs.map(({ spec }) => spec)
+  return withOneKubeadmLab(
+    labs.map(({ spec }) => spec),
+    key,
+  )
 }

@@ -7,7 +7,7 @@ import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { checkoutDir } from '../../paths.ts'
 import { runTool, type RunnerOptions } from './child.ts'
-import { allLabs, drawLabs, keyOfCommit } from './drawn-labs.ts'
+import { drawLabs, keyOfCommit, testedLabs } from './drawn-labs.ts'
 import {
   readGate,
   readLessons,
@@ -50,7 +50,7 @@ export const stages: readonly Stage[] = [
   playwright(),
   lessons(),
   // The gate of all labs takes too long for every commit. `halab verify` runs it.
-  gate('gate', [], async (key) => drawLabs(await allLabs(), key)),
+  gate('gate', [], async (key) => drawLabs(await testedLabs(key), key)),
   gate('example', ['--course', 'examples/team-course'], async () => []),
 ]
 
@@ -104,13 +104,14 @@ function playwright(): Stage {
   }
 }
 
-/** Runs every block of every lesson in its lab; on a slow machine, as many lessons as there is time for. */
+/** Runs every block of the tested labs' lessons; on a slow machine, as many lessons as there is time for. */
 function lessons(): Stage {
   return {
     name: 'lessons',
     run: async (context) => {
+      const labs = await testedLabs(await keyOfCommit())
       const run = (words: readonly string[]) => halab(['lessons', ...words, '--json'], context)
-      const { exitCode, stdout } = await run(firstTry(context))
+      const { exitCode, stdout } = await run([...labs.map(({ id }) => id), ...firstTry(context)])
       const first = readLessons(stdout)
       const wrong = wrongLessons(first ?? [])
       const again =
