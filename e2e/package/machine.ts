@@ -88,7 +88,8 @@ export async function newMachine() {
     /** Gives the user the programs and snapshots of this machine, so that the tests need not build them. */
     async sharePrograms(): Promise<void> {
       for (const each of [dirname(cache), cache]) await makeFolder(each)
-      for (const name of ['bin', 'golden']) await share(join(cacheDir(), name), join(cache, name))
+      for (const name of ['bin', 'files', 'golden'])
+        await share(join(cacheDir(), name), join(cache, name))
     },
 
     async [Symbol.asyncDispose]() {

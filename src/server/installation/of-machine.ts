@@ -3,7 +3,7 @@ import { findKind } from '../../engines/kind/kind-program.ts'
 import { engineSupportOf } from '../../engines/machine.ts'
 import { receivedError } from '../../errors.ts'
 import { partsOfMachine, type OnProgress, type ProgramSource } from '../../toolchain/index.ts'
-import type { ProgramSet } from '../../wire/addons.ts'
+import { type ProgramSet, setsToInstall } from '../../wire/addons.ts'
 import { createInstaller, type Installer } from './index.ts'
 
 interface MachineOptions {
@@ -22,7 +22,7 @@ export function installerOfMachine({ setsOf, source, onProgress }: MachineOption
       install: (part, options) => partsOfMachine.install(part, { ...options, source }),
     },
     async needsOf({ lab, engine = 'namespaces' }) {
-      const sets = lab === undefined ? [] : await setsOf(lab)
+      const sets = setsToInstall(lab === undefined ? [] : await setsOf(lab), engine)
       // Nodes in containers need no system packages of this machine, and only Linux has other nodes.
       if (engine === 'kind') return ['programs', ...sets, ...(await missingKind())]
       return [...(process.platform === 'linux' ? (['packages'] as const) : []), 'programs', ...sets]

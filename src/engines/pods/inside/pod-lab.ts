@@ -9,6 +9,7 @@ import { errorBody, HalabError } from '../../../errors.ts'
 import { checkoutDir, runtimeDir, stateDir } from '../../../paths.ts'
 import { poll } from '../../../polling.ts'
 import { setFolders } from '../../../toolchain/index.ts'
+import { setsToInstall } from '../../../wire/addons.ts'
 import { agentClient } from '../../../wire/agent-client.ts'
 import type { RunSummary } from '../../../wire/lab.ts'
 import { goldenKey } from '../../../cluster/golden-key.ts'
@@ -98,7 +99,9 @@ async function requireFit({ run, stamp }: StartRequest): Promise<void> {
     const message = `the lab image has a different version of ${run.lab}`
     throw new HalabError('image-outdated', message, { hint })
   }
-  const lacking = (run.programs ?? []).filter((set) => !existsSync(setFolders(set).bin))
+  const lacking = setsToInstall(run.programs ?? []).filter(
+    (set) => !existsSync(setFolders(set).bin),
+  )
   if (lacking.length > 0) {
     const message = `the lab image was built without ${lacking.join(' and ')}, which ${run.lab} needs`
     throw new HalabError('image-incomplete', message, { hint })
