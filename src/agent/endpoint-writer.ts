@@ -1,21 +1,18 @@
 /** Creates objects for a lab's director, through the endpoint of the control plane. */
-import { ENDPOINT, PORTS } from '../cluster/facts.ts'
+import { ENDPOINT } from '../cluster/facts.ts'
 import type { Director } from '../grading/index.ts'
-import { createKubeClient, failureReason } from '../kube/index.ts'
+import { failureReason } from '../kube/index.ts'
+import { agentClient } from './boot/agent-client.ts'
 import type { BootedCluster } from './boot/boot.ts'
 import { LIMITS } from './limits.ts'
 
 /** Returns a function that sends one POST with the recorder's credentials. Its connections end when `signal` aborts. */
-export function endpointWriter(
-  { cluster, credentials }: BootedCluster,
-  signal: AbortSignal,
-): Director['create'] {
-  const client = createKubeClient({
-    server: `https://${ENDPOINT.address}:${PORTS.api}`,
-    ...cluster.reach(ENDPOINT.address, PORTS.api),
-    ca: credentials.ca,
-    ...credentials.recorder,
-    timeoutMs: LIMITS.probeTimeoutMs,
+export function endpointWriter(booted: BootedCluster, signal: AbortSignal): Director['create'] {
+  const connect = () => agentClient(booted, ENDPOINT.address, 'recorder', LIMITS.probeTimeoutMs)
+  let client = connect()
+  booted.learnerBuilds?.onCredentials(() => {
+    void client.close()
+    client = connect()
   })
   signal.addEventListener('abort', () => void client.close(), { once: true })
   return async (path, body) => {

@@ -24,12 +24,11 @@ import { REPAIRS } from '../wire/repairs.ts'
 import type { Results } from '../wire/results.ts'
 import type { MapState } from '../wire/state.ts'
 import { createLabEvents, type LabEvents } from './lab-events.ts'
-import { installAddons } from './boot/addons/index.ts'
-import { refuseServices } from './boot/no-services.ts'
 import type { BootedCluster } from './boot/boot.ts'
-import { booterOf } from './boot/by-engine.ts'
+import { booterOf, requestFor } from './boot/by-engine.ts'
 import { beginFiles, type FilesMaker } from './boot/cluster-files.ts'
-import { untilReady, untilUsable } from './boot/ready.ts'
+import { completeBoot } from './boot/complete.ts'
+import { untilUsable } from './boot/ready.ts'
 import { until } from './boot/conditions.ts'
 import { labClock, type LabClock } from './clock.ts'
 import { type Direction, nothingToStart, startDirector } from './director.ts'
@@ -263,11 +262,7 @@ class RunningLab implements Lab {
       const booting = booterOf(this.run.engine).boot(
         {
           lab: this.run.name,
-          spec: {
-            topology: this.spec.topology,
-            ...(this.spec.timers && { timers: this.spec.timers }),
-          },
-          addons: this.spec.addons ?? [],
+          ...requestFor(this.spec),
           files,
           io: engineIo({
             log: this.log,
@@ -291,11 +286,10 @@ class RunningLab implements Lab {
       // Start the recorder only now. Its first requests take as much CPU time as everything else that makes a lab
       // usable, so an earlier start would delay the lab.
       this.#recorder = startRecorder({
-        cluster: booted.cluster,
+        booted,
         topology: this.spec.topology,
         probes: this.spec.probes ?? [],
         watch: this.spec.watch ?? [],
-        credentials: booted.credentials,
         clock: this.#clock,
         record: (observation) => void this.log.append(observation),
         noRoom: () => this.log.noRoom,
@@ -303,19 +297,9 @@ class RunningLab implements Lab {
         isExplained: (a, b) => isApart(this.map(), a, b),
       })
       const labFolder = `${courseOf(this.run)}/labs/${this.spec.id}`
-      const addons = installAddons({
-        booted,
-        addons: this.spec.addons ?? [],
-        labFolder,
-        signal,
-        stage: (name) => this.#status.reach(name),
-      })
-      addons.catch(() => undefined)
-      await booted.complete
-      await untilReady(booted, this.spec.topology, signal)
-      await addons
-      await refuseServices(booted, this.spec.addons ?? [])
-      this.#status.reach('setup')
+      const { addons = [], topology } = this.spec
+      const stage = (name: string) => this.#status.reach(name)
+      await completeBoot({ booted, addons, labFolder, signal, stage }, topology)
       await this.spec.setup(setupContext(this, booted, labFolder))
       signal.throwIfAborted()
       this.#status.to('ready')

@@ -84,6 +84,15 @@ export const LIMITS = {
    * How often the lab checks whether it is idle. If the idle limit is short, it checks four times within that limit.
    */
   idleEveryMs: 10_000,
+  /**
+   * How often the nodes of a lab without a cluster are searched for certificate authorities. kubeadm needs several
+   * seconds from its authority to its first API server.
+   */
+  authoritiesEveryMs: 500,
+  /** Size limit for an authority's certificate or key on a node. The largest key that kubeadm makes has 3.3 kB. */
+  authorityFileBytes: 16 << 10,
+  /** The longest RSA key that the agent signs with, which is also the longest that Go's TLS accepts. */
+  authorityRsaBits: 8192,
   bootPollMs: 25,
   /** A boot that takes longer than this has failed. */
   bootTimeoutMs: 180_000,

@@ -1,8 +1,9 @@
 /** Graders' requests to the running cluster, with credentials of their own. They never change the lab. */
-import { PORTS } from '../cluster/facts.ts'
+import type { AgentCredentials } from '../cluster/index.ts'
 import type { LiveQuery, Observed } from '../grading/index.ts'
-import { createKubeClient, failureReason, type KubeClient } from '../kube/index.ts'
+import { failureReason, type KubeClient } from '../kube/index.ts'
 import { poll } from '../polling.ts'
+import { agentClient } from './boot/agent-client.ts'
 import type { BootedCluster } from './boot/boot.ts'
 import type { EvidenceLog } from './evidence-log.ts'
 import { LIMITS } from './limits.ts'
@@ -17,14 +18,16 @@ export interface LiveQueryOptions {
 const CUT = { ok: false, reason: 'the connections into the lab are cut' } as const
 
 export function liveQuery({ booted, log, isCut }: LiveQueryOptions): LiveQuery {
-  const clients = new WeakMap<BootedCluster, KubeClient[]>()
+  const clients = new WeakMap<AgentCredentials, KubeClient[]>()
   return {
     async get<T>(path: string, signal?: AbortSignal): Promise<Observed<T>> {
       const now = booted()
       if (!now) return { ok: false, reason: 'the cluster is not running' }
       if (isCut()) return CUT
-      const servers = clients.get(now) ?? connect(now)
-      clients.set(now, servers)
+      const { credentials } = now
+      if (credentials.ca === '') return { ok: false, reason: 'no cluster has been built yet' }
+      const servers = clients.get(credentials) ?? connect(now)
+      clients.set(credentials, servers)
       // Ask a single API server first. Its answer is up to date, because an API server without an etcd quorum does not
       // answer.
       const [first, ...others] = servers
@@ -37,7 +40,7 @@ export function liveQuery({ booted, log, isCut }: LiveQueryOptions): LiveQuery {
       const found = answers.findIndex(isAnswer)
       const good = others[found]
       // Next time, begin with the server that answered.
-      if (good) clients.set(now, [good, ...servers.filter((each) => each !== good)])
+      if (good) clients.set(credentials, [good, ...servers.filter((each) => each !== good)])
       return answers[found] ?? answer
     },
     async exec(node, argv, signal) {
@@ -93,16 +96,8 @@ function askPatiently(client: KubeClient, path: string, signal: AbortSignal | un
   )
 }
 
-function connect({ cluster, credentials }: BootedCluster): KubeClient[] {
-  return [...cluster.nodes.values()]
+function connect(booted: BootedCluster): KubeClient[] {
+  return [...booted.cluster.nodes.values()]
     .filter(({ role }) => role === 'control-plane')
-    .map(({ address }) =>
-      createKubeClient({
-        server: `https://${address}:${PORTS.api}`,
-        ...cluster.reach(address, PORTS.api),
-        ca: credentials.ca,
-        ...credentials.grader,
-        timeoutMs: LIMITS.probeTimeoutMs,
-      }),
-    )
+    .map(({ address }) => agentClient(booted, address, 'grader', LIMITS.probeTimeoutMs))
 }

@@ -214,6 +214,7 @@ interface Asking {
 
 /** Waits until each kubelet has renewed its Lease and reported its status after the pause. */
 async function heartbeats({ client, signal, began }: Asking, nodes: readonly string[]) {
+  if (nodes.length === 0) return
   await soon(signal, LIMITS.heartbeatsWaitMs, async () => {
     const [leases, { items }] = await Promise.all([
       client.get<V1LeaseList>('/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases'),

@@ -5,7 +5,7 @@
 import { randomBytes } from 'node:crypto'
 import type { NodeSummary } from '../wire/lab.ts'
 import { baseSystem, secret } from './base-system.ts'
-import { openAuthority, type PemPair } from './certificates.ts'
+import { type Authority, openAuthority, type PemPair } from './certificates.ts'
 import { homeOf } from './environment.ts'
 import { ENDPOINT, PORTS, WORKSTATION_KUBECONFIG } from './facts.ts'
 import { kubeconfig } from './kubeconfig.ts'
@@ -24,15 +24,10 @@ export interface AdoptedFiles {
 }
 
 export async function adoptedFiles(spec: ClusterSpec, pems: Authorities): Promise<AdoptedFiles> {
-  const kubernetes = await openAuthority(pems.kubernetes)
-  const etcd = await openAuthority(pems.etcd)
-  const master = (commonName: string) =>
-    kubernetes.issue({ commonName, organization: MASTERS, usages: ['client'] })
-  const [learner, recorder, grader, etcdClient] = await Promise.all([
-    master(ADMIN),
-    master('halab:recorder'),
-    master('halab:grader'),
-    etcd.issue({ commonName: 'halab:recorder', usages: ['client'] }),
+  const [learner, ofKubernetes, ofEtcd] = await Promise.all([
+    openAuthority(pems.kubernetes).then((authority) => master(authority, ADMIN)),
+    kubernetesCredentials(pems.kubernetes),
+    etcdCredentials(pems.etcd),
   ])
   const sshKey = randomBytes(32).toString('hex')
   const ca = pems.kubernetes.cert
@@ -50,10 +45,34 @@ export async function adoptedFiles(spec: ClusterSpec, pems: Authorities): Promis
       }),
     )
   return {
-    agent: { ca, etcdCa: pems.etcd.cert, recorder, grader, etcdClient, sshKey },
+    agent: { ...ofKubernetes, ...ofEtcd, sshKey },
     nodes: new Map(layout(spec.topology).map((node) => [node.name, files(node)])),
   }
 }
+
+/** Signs the agent's credentials for the API with the cluster's authority. */
+export async function kubernetesCredentials(
+  pem: PemPair,
+): Promise<Pick<AgentCredentials, 'ca' | 'recorder' | 'grader'>> {
+  const authority = await openAuthority(pem)
+  const [recorder, grader] = await Promise.all([
+    master(authority, 'halab:recorder'),
+    master(authority, 'halab:grader'),
+  ])
+  return { ca: pem.cert, recorder, grader }
+}
+
+/** Signs the agent's credentials for etcd with etcd's authority. */
+export async function etcdCredentials(
+  pem: PemPair,
+): Promise<Pick<AgentCredentials, 'etcdCa' | 'etcdClient'>> {
+  const authority = await openAuthority(pem)
+  const etcdClient = await authority.issue({ commonName: 'halab:recorder', usages: ['client'] })
+  return { etcdCa: pem.cert, etcdClient }
+}
+
+const master = (authority: Authority, commonName: string): Promise<PemPair> =>
+  authority.issue({ commonName, organization: MASTERS, usages: ['client'] })
 
 /**
  * Returns the workstation's system files, except /etc/hosts and /etc/hostname. These two were written by the tool that

@@ -5,16 +5,8 @@ import { ofRole } from './layout.ts'
 
 export const HAPROXY_SOCKET = '/var/lib/haproxy/admin.sock'
 
-/**
- * Returns HAProxy's configuration: TCP forwarding, with a health check of each server's /readyz. When a server is
- * marked as down, HAProxy closes its connections. Otherwise a watch on a frozen server would hang until the client
- * gives up after 45 s.
- */
-export function haproxyConfig(topology: Topology): string {
-  const servers = ofRole(topology, 'control-plane').map(
-    ({ name, address }) => `    server ${name} ${address}:${PORTS.api}`,
-  )
-  return `global
+/** The part of HAProxy's configuration before its first frontend. */
+export const HAPROXY_GENERAL = `global
     maxconn 4096
     log stdout format raw local0 info
     stats socket ${HAPROXY_SOCKET} mode 660 level admin
@@ -38,7 +30,18 @@ defaults
     # server never closes it, and shutdown-sessions does not end a session whose client has disconnected.
     timeout server-fin 1s
     timeout check 2s
+`
 
+/**
+ * Returns HAProxy's configuration: TCP forwarding, with a health check of each server's /readyz. When a server is
+ * marked as down, HAProxy closes its connections. Otherwise a watch on a frozen server would hang until the client
+ * gives up after 45 s.
+ */
+export function haproxyConfig(topology: Topology): string {
+  const servers = ofRole(topology, 'control-plane').map(
+    ({ name, address }) => `    server ${name} ${address}:${PORTS.api}`,
+  )
+  return `${HAPROXY_GENERAL}
 frontend kube-apiserver
     bind ${bindAddress(topology)}:${PORTS.api}
     default_backend kube-apiservers

@@ -5,9 +5,15 @@
  * Faults: `power-off`, `freeze` and `unplug` last from their `begin` until their `end`, or until the opposite fault
  * (`power-on`, `thaw`, `plug`) begins; `kill` and `term` appear as the exit of the process.
  */
-import type { BalancerObservation, Evidence, NodeObservation } from '../wire/evidence.ts'
+import {
+  type BalancerObservation,
+  CLUSTER_TOPIC,
+  type Evidence,
+  type NodeObservation,
+} from '../wire/evidence.ts'
 import type { NodeRole, NodeSummary } from '../wire/lab.ts'
-import type { MapBalancer, MapComponent, MapNode, MapState } from '../wire/state.ts'
+import type { MapBalancer, MapNode, MapState } from '../wire/state.ts'
+import { notStarted, withCluster, withoutCluster } from './map-cluster.ts'
 import { reduceApi, reduceEtcd } from './map-probes.ts'
 import { reduceFault } from './map-faults.ts'
 import { reduceLease } from './map-leases.ts'
@@ -46,7 +52,7 @@ export function initialMap(nodes: readonly NodeSummary[]): MapState {
       power: 'on',
       unplugged: [],
       ready: null,
-      components: componentsOf(role, stacked).map(notSeen),
+      components: componentsOf(role, stacked).map(notStarted),
       pods: [],
       faults: [],
     })),
@@ -74,7 +80,9 @@ function reduceLine(state: MapState, line: Evidence): MapState {
     case 'lab':
       return patch(state, { lab: line.state })
     case 'api':
-      return reduceApi(state, line)
+      return reduceApi(withCluster(state), line)
+    case 'note':
+      return line.topic === CLUSTER_TOPIC ? withoutCluster(state) : state
     case 'etcd':
       return reduceEtcd(state, line)
     case 'members':
@@ -153,10 +161,6 @@ function componentsOf(role: NodeRole, stacked: boolean): readonly string[] {
     default:
       return []
   }
-}
-
-function notSeen(name: string): MapComponent {
-  return { name, running: false, health: 'unknown', note: 'not started', leads: false, restarts: 0 }
 }
 
 function readiness(text: string): MapNode['ready'] {

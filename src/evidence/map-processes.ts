@@ -1,6 +1,7 @@
 import type { EvidenceHead, ProcessObservation } from '../wire/evidence.ts'
 import type { MapComponent, MapState } from '../wire/state.ts'
 import { onNode, onComponents, patch } from './map-change.ts'
+import { notStarted } from './map-cluster.ts'
 
 /** Programs that the map draws. Pods are drawn from what the API reports, other processes not at all. */
 const DRAWN = new Set([
@@ -25,7 +26,7 @@ export function reduceProcess(state: MapState, line: EvidenceHead & ProcessObser
     const known = node.components.some(({ name }) => name === line.component)
     const withIt = known
       ? node
-      : { ...node, components: [...node.components, fresh(line.component)] }
+      : { ...node, components: [...node.components, notStarted(line.component)] }
     return onComponents(withIt, (component) =>
       component.name === line.component ? changed(component, line) : component,
     )
@@ -53,8 +54,4 @@ function changed(component: MapComponent, line: EvidenceHead & ProcessObservatio
 
 export function down(component: MapComponent): MapComponent {
   return patch(component, { running: false, health: 'down', note: 'down', leads: false })
-}
-
-function fresh(name: string): MapComponent {
-  return { name, running: false, health: 'unknown', note: 'not started', leads: false, restarts: 0 }
 }

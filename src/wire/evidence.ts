@@ -300,6 +300,11 @@ export interface CommandObservation {
 }
 /** Topic of the note that a lab has lost its Pod. The line after it begins a reset that keeps the points. */
 export const LOST_TOPIC = 'pod-lost'
+/**
+ * Topic of the notes of a lab that begins without a cluster. `values.exists` says whether a cluster has appeared, or
+ * whether there is none.
+ */
+export const CLUSTER_TOPIC = 'cluster'
 /** Something that a lab's director reports, such as the beginning of a game, or that has happened to the lab's Pod. */
 export interface NoteObservation {
   readonly kind: 'note'

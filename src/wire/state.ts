@@ -27,6 +27,8 @@ export interface MapState {
   readonly quorum: MapQuorum | null
   /** Number of voters in etcd's member list; absent until a member has reported it. */
   readonly voters?: number
+  /** Set in a lab in which the learner builds the cluster, until one of its API servers has answered. */
+  readonly unbuilt?: true
 }
 export interface MapBalancer {
   readonly name: string

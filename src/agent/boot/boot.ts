@@ -24,6 +24,7 @@ import {
   until,
   type Waiting,
 } from './conditions.ts'
+import { uploadKubeadmObjects } from './kubeadm-objects.ts'
 import { placeFiles, placeManifest } from './place-files.ts'
 import { createNodeServices, type NodeServices } from './services.ts'
 
@@ -58,6 +59,13 @@ export interface BootedCluster extends AsyncDisposable {
   readonly brings?: readonly Addon[]
   /** Set if the kubelets run real containers, whose images they have to pull. */
   readonly pullsImages?: true
+  /** Set if the lab begins without a cluster. `credentials` then changes with the learner's certificate authorities. */
+  readonly learnerBuilds?: LearnersCluster
+}
+
+export interface LearnersCluster {
+  /** Calls the listener after each change of the agent's credentials. */
+  onCredentials(listener: () => void): void
 }
 
 /**
@@ -100,7 +108,17 @@ export async function bootCluster(
   await settleAll(late.map((node) => begin(node, [])))
   const files = await making
   io.stage('network')
-  const { complete } = await startControlPlane({ cluster, files, servers, spec, io }, signal)
+  const started = await startControlPlane({ cluster, files, servers, spec, io }, signal)
+  const upload = {
+    spec,
+    addons: options.addons ?? [],
+    credentials: files.agent,
+    server: first.address,
+  }
+  // The golden snapshot is for all labs, so it gets no objects of this one.
+  const uploaded = options.goldenPath !== undefined && uploadKubeadmObjects(upload, signal)
+  const complete = Promise.all([started.complete, uploaded]).then(() => undefined)
+  complete.catch(() => undefined)
   undo.move()
   return {
     cluster,

@@ -4,6 +4,7 @@ import { namespacesEngine } from '../../engines/namespaces/index.ts'
 import { paths } from '../../engines/namespaces/paths.ts'
 import type { EngineIo } from '../../engines/types.ts'
 import type { ClusterSpec } from '../../cluster/index.ts'
+import type { ClusterStart, LabSpec } from '../../grading/index.ts'
 import type { Addon } from '../../wire/addons.ts'
 import type { EngineName } from '../../wire/lab.ts'
 import { bootCluster, type BootedCluster, type ChangePower } from './boot.ts'
@@ -12,6 +13,7 @@ import type { FilesMaker } from './cluster-files.ts'
 export interface BootRequest {
   readonly lab: string
   readonly spec: ClusterSpec
+  readonly begins: ClusterStart
   readonly addons: readonly Addon[]
   /** Makes the cluster's files. The boot disposes of this object. */
   readonly files: FilesMaker
@@ -21,6 +23,12 @@ export interface BootRequest {
    * function, because systemd changes the power itself.
    */
   readonly changePower: ChangePower
+}
+
+/** The part of a boot request that follows from the lab's definition. */
+export function requestFor(lab: LabSpec): Pick<BootRequest, 'spec' | 'begins' | 'addons'> {
+  const { topology, timers, cluster = 'running', addons = [] } = lab
+  return { spec: { topology, ...(timers && { timers }) }, begins: cluster, addons }
 }
 
 export interface Booter {
@@ -36,16 +44,20 @@ const GOLDEN_COPY = `${paths.lab}/golden.db`
 
 const IN_NAMESPACES: Booter = {
   keep: (key) => copyFile(`${paths.golden}/${key}.db`, GOLDEN_COPY),
-  boot: ({ spec, addons, files, io, changePower }, signal) =>
-    bootCluster(
-      {
-        ...{ engine: namespacesEngine, spec, files, io, changePower, binaries: paths.binaries },
-        addons,
-        goldenPath: GOLDEN_COPY,
-        socketDir: paths.sockets,
-      },
-      signal,
-    ),
+  async boot({ spec, begins, addons, files, io, changePower }, signal) {
+    const common = { engine: namespacesEngine, spec, addons, io, changePower }
+    const socketDir = paths.sockets
+    if (begins === 'running') {
+      const from = { files, binaries: paths.binaries, goldenPath: GOLDEN_COPY }
+      return bootCluster({ ...common, ...from, socketDir }, signal)
+    }
+    // Load this module only here, because it needs the certificate library on the agent's own thread.
+    const [{ bootEmpty }] = await Promise.all([
+      import('./empty/index.ts'),
+      files[Symbol.asyncDispose](),
+    ])
+    return bootEmpty({ ...common, socketDir }, signal)
+  },
 }
 
 const BOOTERS: Readonly<Record<EngineName, Booter>> = {

@@ -1,12 +1,13 @@
 /** Waits until a lab is usable, and until it is ready. */
-import { ENDPOINT, PORTS } from '../../cluster/facts.ts'
+import { ENDPOINT } from '../../cluster/facts.ts'
 import { etcdNodes, hasKubelet } from '../../cluster/layout.ts'
 import type { Node } from '../../engines/types.ts'
-import { createKubeClient } from '../../kube/index.ts'
+import type { KubeClient } from '../../kube/index.ts'
 import type { V1Lease, V1NodeList, V1ServiceAccount } from '@kubernetes/client-node'
 import type { Topology } from '../../wire/lab.ts'
 import type { MapState } from '../../wire/state.ts'
 import { showServers } from '../recorder/balancer.ts'
+import { agentClient } from './agent-client.ts'
 import type { BootedCluster } from './boot.ts'
 import {
   controllerManagerHealthy,
@@ -22,9 +23,10 @@ export const ELECTION_LEASES = '/apis/coordination.k8s.io/v1/namespaces/kube-sys
 
 /**
  * Resolves when the lab is usable: the API answers through the balancer, processes of this boot hold both election
- * Leases, and the ServiceAccount `default/default` exists.
+ * Leases, and the ServiceAccount `default/default` exists. A lab without a cluster is usable at once.
  */
 export async function untilUsable(booted: BootedCluster, signal: AbortSignal): Promise<void> {
+  if (booted.learnerBuilds) return
   const client = adminClient(booted)
   const waiting: Waiting = { signal }
   try {
@@ -86,6 +88,9 @@ export async function untilReady(
     const known = before?.balancers.find(({ name }) => name === of)?.servers
     return (known?.filter(({ up }) => up) ?? controlPlanes).map(({ name }) => name)
   }
+  // The learner may have configured a balancer without the socket on which it reports its servers.
+  const reports = ({ name: of }: Node): boolean =>
+    !before || before.balancers.some(({ name, observed }) => name === of && observed)
   const readyNodes = before
     ? before.nodes.filter(({ ready }) => ready === 'True')
     : nodes.filter(hasKubelet)
@@ -102,7 +107,7 @@ export async function untilReady(
       ...each('kube-scheduler', controlPlanes, schedulerHealthy),
       ...each(
         'haproxy',
-        nodes.filter(({ role }) => role === 'load-balancer'),
+        nodes.filter((node) => node.role === 'load-balancer' && reports(node)),
         async (node) => {
           const servers = await showServers(booted.cluster, node)
           const up = new Set(servers.flatMap((server) => (server.up ? [server.server] : [])))
@@ -130,11 +135,5 @@ export async function untilReady(
   }
 }
 
-export function adminClient(booted: BootedCluster) {
-  return createKubeClient({
-    server: `https://${ENDPOINT.address}:${PORTS.api}`,
-    ...booted.cluster.reach(ENDPOINT.address, PORTS.api),
-    ca: booted.credentials.ca,
-    ...booted.credentials.recorder,
-  })
-}
+export const adminClient = (booted: BootedCluster): KubeClient =>
+  agentClient(booted, ENDPOINT.address, 'recorder')

@@ -28,8 +28,11 @@ export interface ApiProbeOptions {
   readonly client: KubeClient
   readonly clock: LabClock
   readonly record: (observation: Observation) => void
-  /** Whether the recorder's own link to the lab works. If it does not, a failed probe says nothing about the target. */
-  readonly canSee: () => boolean
+  /**
+   * Whether a result is evidence. A failure is not if the recorder's own link to the lab is gone, or if the target has
+   * not been set up yet.
+   */
+  readonly counts: (ok: boolean) => boolean
   /** Whether to send a probe now, given the time since the last one. */
   readonly isDue: (sinceLastMs: number) => boolean
   readonly onProbe: (ok: boolean, askedMs: number) => void
@@ -39,7 +42,7 @@ export interface ApiProbeOptions {
  * Sends probes until `signal` aborts. The returned function returns the latest result if it has not been recorded yet.
  */
 export function probeApi(options: ApiProbeOptions, signal: AbortSignal): () => Held | undefined {
-  const { target, op, client, clock, record, canSee } = options
+  const { target, op, client, clock, record, counts } = options
   const sums = summary<Probe>(LIMITS.summaryMs)
   const lineOf = ({ value, count, sinceMs, untilMs }: Sum<Probe>): Held => ({
     ...{ kind: 'api', target, op, ...value, count },
@@ -57,7 +60,7 @@ export function probeApi(options: ApiProbeOptions, signal: AbortSignal): () => H
       if (!options.isDue(asked - last)) return
       last = asked
       const probe = await ask(client, target, op, signal)
-      if (signal.aborted || probe === null || (!probe.ok && !canSee())) return
+      if (signal.aborted || probe === null || !counts(probe.ok)) return
       options.onProbe(probe.ok, asked)
       tell(sums.push(`${probe.ok} ${probe.status} ${probe.reason}`, probe, asked, clock.now()))
     },

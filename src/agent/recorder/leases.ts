@@ -76,6 +76,10 @@ export function recordLeases(): ObjectRecording {
     start(views, signal) {
       for (const server of views.servers.keys()) watchServer(server, views, signal)
     },
+    forget(record) {
+      for (const known of views.values())
+        for (const lease of known.values()) record({ ...lease, deleted: true })
+    },
   }
 }
 

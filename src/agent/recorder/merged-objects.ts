@@ -19,6 +19,7 @@ export interface MergedObjects<O extends Versioned> {
   sync(server: string, version: string, items: ReadonlyMap<string, O>): Change<O>[]
   /** Adds an event from a watch of `server`. For a deleted object, `now` is its last state. */
   event(server: string, key: string, now: O, what: 'present' | 'deleted'): Change<O>[]
+  dropAll(): Change<O>[]
 }
 
 interface View {
@@ -107,5 +108,6 @@ export function createLedger<O extends Versioned>(): MergedObjects<O> {
       view.version = Math.max(view.version, version)
       return what === 'deleted' ? drop(key, version) : put(key, now)
     },
+    dropAll: () => [...known.keys()].flatMap((key) => drop(key, Infinity)),
   }
 }

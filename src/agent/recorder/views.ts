@@ -23,6 +23,8 @@ export interface Views {
  */
 export interface ObjectRecording {
   start(views: Views, signal: AbortSignal): void
+  /** Records all known objects as deleted, because their cluster is gone. The recording is not used after this. */
+  forget(record: Views['record']): void
 }
 
 export interface Kind<T, O extends Versioned> {
@@ -76,5 +78,6 @@ export function recordMerged<T extends Listed, O extends Versioned>(
     start(views, signal) {
       for (const server of views.servers.keys()) watchServer(server, views, signal)
     },
+    forget: (record) => tell(ledger.dropAll(), record),
   }
 }

@@ -7,6 +7,12 @@ import type { RecorderWrites, SetupContext } from './setup-context.ts'
 
 export type { LabTimers }
 
+/**
+ * What a lab begins with. `running`: a healthy cluster. `empty`: machines with a kubelet, a container runtime and
+ * kubeadm, on which the learner builds the cluster.
+ */
+export type ClusterStart = 'running' | 'empty'
+
 export interface LabSpec {
   readonly id: string
   readonly title: string
@@ -14,6 +20,8 @@ export interface LabSpec {
   readonly module: string
   readonly minutes: number
   readonly topology: Topology
+  /** Default: `running`. */
+  readonly cluster?: ClusterStart
   /** Timers that differ from Kubernetes' defaults. The learner sees both values. */
   readonly timers?: LabTimers
   readonly addons?: readonly Addon[]

@@ -1,7 +1,7 @@
 /** Validates what a lab file exports. Loaded on demand, because zod is not needed where a lab is only imported. */
 import { z } from 'zod'
 import { mistakeInTimers } from '../../cluster/timers.ts'
-import { ADDON_NAMES } from '../../wire/addons.ts'
+import { type Addon, ADDON_NAMES } from '../../wire/addons.ts'
 import { WATCHED } from '../../wire/evidence-objects.ts'
 import type { LabSpec } from './lab-definition.ts'
 import { mistakesOf, object } from './schema-mistakes.ts'
@@ -77,6 +77,7 @@ const lab = object({
     .pipe(id),
   minutes: whole(1, 240),
   topology,
+  cluster: z.enum(['running', 'empty']).optional(),
   timers: timers.optional(),
   addons: z.array(z.enum(ADDON_NAMES)).optional(),
   probes: z
@@ -102,7 +103,7 @@ const lab = object({
     .array(engine, { error: "must be a list, such as ['namespaces']" })
     .min(1, 'must name at least one engine'),
   notOn: z.partialRecord(engine, z.string().min(1)).optional(),
-})
+}).superRefine(fitsEmptyMachines)
 
 export type Checked =
   | { readonly ok: true; readonly spec: LabSpec }
@@ -113,6 +114,27 @@ export function checkLab(value: unknown): Checked {
   const result = lab.safeParse(value, { reportInput: true })
   if (result.success) return { ok: true, spec: result.data }
   return { ok: false, mistakes: mistakesOf(result.error) }
+}
+
+/** Addons that only bring programs. In a lab without a cluster, kubeadm installs kube-proxy and CoreDNS. */
+const WITHOUT_CLUSTER: readonly Addon[] = ['kubeadm', 'dns', 'kube-proxy', 'helm', 'prometheus']
+
+function fitsEmptyMachines(
+  spec: Pick<LabSpec, 'cluster' | 'addons' | 'timers' | 'engines'>,
+  context: z.RefinementCtx,
+): void {
+  if (spec.cluster !== 'empty') return
+  const { addons = [], timers, engines } = spec
+  const refuse = (field: keyof LabSpec, message: string, hint: string) =>
+    context.addIssue({ code: 'custom', path: [field], message, params: { hint } })
+  if (!addons.includes('kubeadm') || !addons.includes('dns'))
+    refuse('addons', 'lack programs that empty machines need', "List 'kubeadm' and 'dns'.")
+  for (const addon of addons.filter((each) => !WITHOUT_CLUSTER.includes(each)))
+    refuse('addons', `${addon} cannot be installed without a cluster`, 'Remove it.')
+  if (timers)
+    refuse('timers', 'have no effect, because the learner configures the cluster', 'Remove them.')
+  if (engines.includes('kind'))
+    refuse('engines', 'kind has no empty machines', 'Remove it, and give the reason under notOn.')
 }
 
 function uniqueIds(tasks: readonly { readonly id: string }[], context: z.RefinementCtx): void {

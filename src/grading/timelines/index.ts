@@ -2,6 +2,7 @@
 export * from './api.ts'
 export * from './apps.ts'
 export * from './balancer.ts'
+export * from './cluster.ts'
 export * from './etcd.ts'
 export * from './leases.ts'
 export * from './nodes.ts'

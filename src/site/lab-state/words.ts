@@ -33,6 +33,10 @@ const OWN_STAGES: Readonly<Record<string, StageWords>> = {
   'api-servers': { reached: 'All API servers answer', awaited: 'electing leaders' },
   setup: HEALTHY,
 }
+/** The only stage of a lab that begins without a cluster. */
+const EMPTY_STAGES: Readonly<Record<string, StageWords>> = {
+  machines: { reached: 'The machines are powered on', awaited: 'powering on the machines' },
+}
 /** Stages that occur only if the node image is missing. */
 const OPTIONAL = ['kind-downloading', 'kind-pulled', 'kind-lab-image']
 const KIND_STAGES: Readonly<Record<string, StageWords>> = {
@@ -85,7 +89,7 @@ const KIND_AGAIN: Readonly<Record<string, StageWords>> = {
   setup: HEALTHY,
 }
 function stagesOf(engine: EngineName, reached: readonly string[]) {
-  if (engine !== 'kind') return OWN_STAGES
+  if (engine !== 'kind') return reached.includes('machines') ? EMPTY_STAGES : OWN_STAGES
   // After a reset, the machines are either reused or created again. Some stages occur in both cases. The latest stage
   // that occurs in only one of them shows which case it is.
   const telling = reached.findLast((stage) => stage in KIND_AGAIN !== stage in KIND_STAGES)

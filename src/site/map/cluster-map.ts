@@ -2,7 +2,7 @@
 import type { MapNode, MapState } from '../../wire/state.ts'
 import { el, setAttributes, setText, svg } from '../elements/dom.ts'
 import { drawLinks } from './map-links.ts'
-import { balancerWords, linkWords, quorumWords, workerWords } from './map-words.ts'
+import { balancerWords, linkWords, phaseOf, quorumWords, workerWords } from './map-words.ts'
 import { NodeCard } from './node-card.ts'
 import { Platform } from './platform.ts'
 import { WaitingPods } from './waiting-pods.ts'
@@ -70,7 +70,7 @@ export class ClusterMap implements Disposable {
     const links = linkWords(map)
     setText(this.#linkWords, links.words)
     setAttributes(this.#linkWords, { 'data-tone': links.tone })
-    const quorum = map.quorum && quorumWords(map.quorum, map.lab)
+    const quorum = map.quorum && quorumWords(map.quorum, phaseOf(map))
     setText(this.#quorum, quorum?.words ?? '')
     setAttributes(this.#quorum, { 'data-tone': quorum?.tone })
     this.#drawLinks()

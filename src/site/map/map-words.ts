@@ -5,6 +5,10 @@ import type { MapComponent, MapLease, MapNode, MapQuorum, MapState } from '../..
 export type Glyph = 'dot' | 'ring' | 'cross' | 'bars' | 'unknown'
 export type Tone = 'ok' | 'bad' | 'warn' | 'mute' | 'lead'
 
+/** The state of the lab, or `unbuilt` while the learner has not built its cluster. */
+type Phase = MapState['lab'] | 'unbuilt'
+export const phaseOf = ({ lab, unbuilt }: MapState): Phase => (unbuilt ? 'unbuilt' : lab)
+
 /** The agent's note on a component that has never run, which is not a failure. */
 const NOT_STARTED = 'not started'
 
@@ -51,9 +55,11 @@ const READY_WORDS = { True: '', False: 'not ready', Unknown: 'ready unknown', ab
 
 export function quorumWords(
   { members, healthy, running, needs }: MapQuorum,
-  lab: MapState['lab'],
+  lab: Phase,
 ): { readonly words: string; readonly tone: Tone } {
   const count = `${healthy} of ${members}, needs ${needs}`
+  if (lab === 'unbuilt' && running === 0)
+    return { words: 'etcd has not been started', tone: 'mute' }
   if (healthy < needs && isStarting(lab))
     return { words: `etcd is starting: ${count}`, tone: 'mute' }
   if (healthy < needs) {
@@ -71,7 +77,8 @@ export function quorumWords(
   return { words: `quorum holds: ${count}`, tone: 'mute' }
 }
 
-function writesWords({ ok, tookMs }: MapState['writes']): string {
+function writesWords({ writes: { ok, tookMs }, unbuilt }: MapState): string {
+  if (unbuilt) return 'no cluster yet'
   if (ok === null) return 'writes not observed'
   if (!ok) return 'writes fail'
   return tookMs === null ? 'writes ok' : `writes ok · ${Math.round(tookMs)} ms`
@@ -87,6 +94,7 @@ export function balancerWords(map: MapState, node: MapNode): readonly [string, s
   const title = alone ? 'load balancer lb:6443' : `balancer ${node.name}`
   const haproxy = node.components.find(({ name }) => name === 'haproxy')
   if (haproxy?.health === 'down') return [title, 'haproxy is down']
+  if (haproxy?.note === NOT_STARTED && map.lab === 'ready') return [title, 'haproxy is not started']
   const { servers = [], endpoint } = balancer ?? {}
   const unseen = servers.every((server) => server.up === null)
   const up = servers.filter((server) => server.up).length
@@ -129,18 +137,18 @@ export function linksOf(map: MapState): readonly Link[] {
         to: name,
         kind: 'entry',
         state: linkState(map.writes.ok),
-        label: index === 0 ? writesWords(map.writes) : null,
+        label: index > 0 ? null : writesWords(map),
       }))
     : []
   // While the load balancer itself does not work, its last report on its servers is out of date.
   const forwards = !map.nodes.some((node) => node.name === active?.name && isDead(node))
   for (const server of active?.servers ?? []) {
-    const isOut = forwards && server.up === false && !isStarting(map.lab)
+    const isOut = forwards && server.up === false && !isStarting(phaseOf(map))
     links.push({
       from: active?.name ?? '',
       to: server.name,
       kind: 'rotation',
-      state: isStarting(map.lab) && !server.up ? 'unknown' : linkState(forwards && server.up),
+      state: isStarting(phaseOf(map)) && !server.up ? 'unknown' : linkState(forwards && server.up),
       label: isOut ? 'out of rotation' : null,
     })
   }
@@ -164,7 +172,7 @@ function peerLinks(map: MapState): readonly Link[] {
   return members.slice(1).map((to, index) => {
     const from = members[index] ?? to
     const seen = peerState(from, to)
-    const state = seen === 'bad' && isStarting(map.lab) ? 'unknown' : seen
+    const state = seen === 'bad' && isStarting(phaseOf(map)) ? 'unknown' : seen
     return { from: from.name, to: to.name, kind: 'peer', state, label: null }
   })
 }
@@ -185,9 +193,9 @@ function isDead(node: MapNode): boolean {
   return node.power !== 'on' || cutFrom(node).includes('*') || haproxy?.health === 'down'
 }
 
-/** True while the lab starts. In this time, a component that does not work yet has not failed. */
-function isStarting(lab: MapState['lab']): boolean {
-  return lab === 'booting' || lab === 'resetting'
+/** True while the lab starts or has no cluster. In this time, a component that does not work yet has not failed. */
+function isStarting(lab: Phase): boolean {
+  return lab === 'booting' || lab === 'resetting' || lab === 'unbuilt'
 }
 
 function linkState(up: boolean | null): Link['state'] {

@@ -1,14 +1,16 @@
 /** etcd's JSON gateway, called from inside the member's own node, so that it works while the node is cut off. */
 import { Pool } from 'undici'
-import type { Node } from '../../engines/types.ts'
-import { PORTS } from '../../cluster/facts.ts'
-import type { PemPair } from '../../cluster/index.ts'
-import { startDeadline } from '../../kube/index.ts'
-import { LIMITS } from '../limits.ts'
+import type { Node } from '../../../engines/types.ts'
+import { PORTS } from '../../../cluster/facts.ts'
+import type { PemPair } from '../../../cluster/index.ts'
+import { startDeadline } from '../../../kube/index.ts'
+import { LIMITS } from '../../limits.ts'
 
-export interface EtcdCredentials {
+export interface EtcdAccess {
   readonly ca: string
   readonly client: PemPair
+  /** The address of the node on which its member listens for clients. */
+  readonly hostOf: (node: Node) => string
 }
 
 /**
@@ -20,15 +22,16 @@ export type AskEtcd = <T>(path: string, request?: object) => Promise<T>
  * Returns a function that sends requests to one member. It keeps one connection, and opens a new one when the node gets
  * a new relay.
  */
-export function etcdGateway(node: Node, { ca, client }: EtcdCredentials): AskEtcd {
+export function etcdGateway(node: Node, { ca, client, hostOf }: EtcdAccess): AskEtcd {
+  const host = hostOf(node)
   let pool: { socketPath: string; pool: Pool } | undefined
   return async <T>(path: string, request = {}) => {
-    const socketPath = await node.relay({ host: '127.0.0.1', port: PORTS.etcdClient })
+    const socketPath = await node.relay({ host, port: PORTS.etcdClient })
     if (pool?.socketPath !== socketPath) {
       void pool?.pool.destroy()
       pool = {
         socketPath,
-        pool: new Pool(`https://127.0.0.1:${PORTS.etcdClient}`, {
+        pool: new Pool(`https://${host}:${PORTS.etcdClient}`, {
           connections: 1,
           connect: {
             socketPath,

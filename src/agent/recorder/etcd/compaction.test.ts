@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { compactionSeen } from './etcd-compaction.ts'
+import { compactionSeen } from './compaction.ts'
 
 const FULL = { alarms: ['NOSPACE'], revision: 500 }
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { Observation } from '../../wire/evidence.ts'
-import { memberListRecorder } from './etcd-members.ts'
+import type { Observation } from '../../../wire/evidence.ts'
+import { memberListRecorder } from './members.ts'
 
 const VOTER = { ok: true, learner: false, memberId: 'a' }
 const ALONE = { ok: false, learner: false, memberId: 'a' }

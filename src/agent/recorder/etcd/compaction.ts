@@ -2,8 +2,8 @@
  * Detects whether a full etcd member has compacted its history. The size of its database does not show this, because
  * the size is updated only by the next write, and a full member accepts no writes.
  */
-import type { EtcdObservation } from '../../wire/evidence.ts'
-import type { AskEtcd } from './etcd-gateway.ts'
+import type { EtcdObservation } from '../../../wire/evidence.ts'
+import type { AskEtcd } from './gateway.ts'
 
 /**
  * Returns a function that reports whether a member has compacted its history since an alarm began. Call it with each

@@ -2,20 +2,22 @@
  * Records each etcd member's own view, so that a member that is cut off still reports which leader it sees. Also
  * records the list of members, which it reads from a member that answers.
  */
-import type { Node } from '../../engines/types.ts'
-import { failureReason } from '../../kube/index.ts'
-import type { Held } from '../../grading/index.ts'
-import type { EtcdObservation, Observation } from '../../wire/evidence.ts'
-import type { LabClock } from '../clock.ts'
-import { LIMITS } from '../limits.ts'
-import { type EtcdCredentials, etcdGateway, hexId } from './etcd-gateway.ts'
-import { compactionSeen } from './etcd-compaction.ts'
-import { memberListRecorder } from './etcd-members.ts'
-import { every } from './every.ts'
-import { type Sum, summary } from './summary.ts'
+import type { Node } from '../../../engines/types.ts'
+import { failureReason } from '../../../kube/index.ts'
+import type { Held } from '../../../grading/index.ts'
+import type { EtcdObservation, Observation } from '../../../wire/evidence.ts'
+import type { LabClock } from '../../clock.ts'
+import { LIMITS } from '../../limits.ts'
+import { type EtcdAccess, etcdGateway, hexId } from './gateway.ts'
+import { compactionSeen } from './compaction.ts'
+import { memberListRecorder } from './members.ts'
+import { every } from '../every.ts'
+import { type Sum, summary } from '../summary.ts'
 
-export interface EtcdRecorderOptions extends EtcdCredentials {
+export interface EtcdRecorderOptions extends EtcdAccess {
   readonly members: readonly Node[]
+  /** Whether the result of a probe of this member is evidence. */
+  readonly counts: (member: string, hasAnswered: boolean) => boolean
   readonly clock: LabClock
   readonly record: (observation: Observation) => void
 }
@@ -76,7 +78,7 @@ export function recordEtcd(
       LIMITS.etcdEveryMs,
       async () => {
         const asked = clock.now()
-        const view = await ask<Status>('/v3/maintenance/status').then(
+        const view: View = await ask<Status>('/v3/maintenance/status').then(
           async (status) => {
             names.set(status.header.member_id, node.name)
             const told = viewOf(status, names)
@@ -89,7 +91,8 @@ export function recordEtcd(
           ...[view.ok, view.reason, view.leader, view.term, view.learner, view.alarms],
           ...[view.memberId, view.compacted, turns(view)],
         ].join()
-        for (const sum of sums.push(key, view, asked, clock.now())) record(lineOf(sum))
+        if (options.counts(node.name, view.memberId !== undefined))
+          for (const sum of sums.push(key, view, asked, clock.now())) record(lineOf(sum))
         await list(node.name, view, ask)
       },
       signal,

@@ -1,0 +1,40 @@
+/** What the machines of a lab without a cluster have on their disks: packages, but no keys and no configuration. */
+import { dirname } from 'node:path'
+import { HAPROXY_GENERAL, HAPROXY_SOCKET } from '../../../cluster/balancer.ts'
+import { baseSystem, readable, secret } from '../../../cluster/base-system.ts'
+import { homeOf } from '../../../cluster/environment.ts'
+import { MANIFESTS } from '../../../cluster/facts.ts'
+import { NETWORK_README, NETWORK_README_CONTENT } from '../../../cluster/network-readme.ts'
+import { shellFiles } from '../../../cluster/shell-files.ts'
+import type { ClusterSpec, NodeKit } from '../../../cluster/spec.ts'
+import { HAPROXY_CONFIG, type Unit, unitFiles, unitsOf } from '../../../cluster/units.ts'
+import type { NodeSummary } from '../../../wire/lab.ts'
+
+export function machineFiles(node: NodeSummary, spec: ClusterSpec, sshKey: string): NodeKit {
+  const isBalancer = node.role === 'load-balancer'
+  const files = {
+    ...baseSystem(node, spec.topology),
+    ...shellFiles(node),
+    [`${homeOf(node)}/.ssh/lab-key`]: secret(`${sshKey}\n`),
+    ...unitFiles(isBalancer ? unitsOf(node, spec) : enabledUnits(node, spec)),
+    ...(isBalancer && { [HAPROXY_CONFIG]: readable(HAPROXY_GENERAL) }),
+    ...(isForKubeadm(node) && { [NETWORK_README]: readable(NETWORK_README_CONTENT) }),
+  }
+  const folders = [
+    ...(isBalancer ? [dirname(HAPROXY_SOCKET)] : []),
+    ...(isForKubeadm(node) ? [MANIFESTS] : []),
+  ]
+  return {
+    files: new Map(Object.entries(files)),
+    directories: new Map(folders.map((path) => [path, 0o755])),
+  }
+}
+
+/** The units that start with the machine. Those of a load balancer are installed, but the learner enables them. */
+export function enabledUnits(node: NodeSummary, spec: ClusterSpec): Unit[] {
+  return isForKubeadm(node) ? unitsOf({ ...node, role: 'worker' }, spec) : []
+}
+
+/** Whether the machine has a kubelet and a container runtime. Hosts for etcd have them, too, to run it as a static Pod. */
+const isForKubeadm = ({ role }: NodeSummary): boolean =>
+  role !== 'workstation' && role !== 'load-balancer'
