@@ -18,7 +18,7 @@ function directed(direct: (director: Director) => Promise<void>) {
   const direction = startDirector(direct, {
     actions: { fault } as unknown as SetupContext,
     history: log.history,
-    query: { get: nothing, exec: nothing },
+    query: { get: nothing, exec: nothing, getText: nothing, servedCertificate: nothing },
     create: nothing,
     signal: epoch.signal,
     now: () => Date.now(),

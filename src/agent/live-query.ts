@@ -7,6 +7,7 @@ import { agentClient } from './boot/agent-client.ts'
 import type { BootedCluster } from './boot/boot.ts'
 import type { EvidenceLog } from './evidence-log.ts'
 import { LIMITS } from './limits.ts'
+import { serverQueries } from './queries/servers.ts'
 
 export interface LiveQueryOptions {
   readonly booted: () => BootedCluster | undefined
@@ -20,6 +21,7 @@ const CUT = { ok: false, reason: 'the connections into the lab are cut' } as con
 export function liveQuery({ booted, log, isCut }: LiveQueryOptions): LiveQuery {
   const clients = new WeakMap<AgentCredentials, KubeClient[]>()
   return {
+    ...serverQueries(booted, isCut),
     async get<T>(path: string, signal?: AbortSignal): Promise<Observed<T>> {
       const now = booted()
       if (!now) return { ok: false, reason: 'the cluster is not running' }

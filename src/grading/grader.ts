@@ -124,6 +124,8 @@ function boundTo(query: LiveQuery, time: AbortSignal): LiveQuery {
   return {
     get: (path, signal) => query.get(path, bound(signal)),
     exec: (node, argv, signal) => query.exec(node, argv, bound(signal)),
+    getText: (node, path, signal) => query.getText(node, path, bound(signal)),
+    servedCertificate: (node, port, signal) => query.servedCertificate(node, port, bound(signal)),
   }
 }
 

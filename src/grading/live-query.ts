@@ -10,6 +10,21 @@ export interface LiveQuery {
    * check's time is up.
    */
   exec(node: string, argv: readonly string[], signal?: AbortSignal): Promise<Observed<ExecResult>>
+  /** GET of a path from the API server on one node, for what each server knows by itself, such as `/metrics`. */
+  getText(node: string, path: string, signal?: AbortSignal): Promise<Observed<string>>
+  /** Makes a TLS handshake with a port of a node, and describes the certificate that the server presents. */
+  servedCertificate(
+    node: string,
+    port: number,
+    signal?: AbortSignal,
+  ): Promise<Observed<ServedCertificate>>
+}
+
+export interface ServedCertificate {
+  /** End of its validity, as an ISO time. */
+  readonly expires: string
+  /** Whether it is valid now for the node's address, and signed by the authority of the cluster or of etcd. */
+  readonly trusted: boolean
 }
 
 /**

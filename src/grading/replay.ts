@@ -47,7 +47,7 @@ export async function replay(
     grader,
     context: {
       ...{ history, spec, topology: spec.topology, seed, startedAt },
-      query: { get: query, exec: query },
+      query: { get: query, exec: query, getText: query, servedCertificate: query },
       now: () => current.ms,
     },
     run: { name: 'replay', engine: 'none' },

@@ -37,6 +37,8 @@ function setUp(tasks: Record<string, TaskCheck>, kind: TaskSpec['kind'] = 'do') 
     query: {
       get: async () => ({ ok: false, reason: 'not asked here' }) as const,
       exec: async () => ({ ok: false, reason: 'not asked here' }) as const,
+      getText: async () => ({ ok: false, reason: 'not asked here' }) as const,
+      servedCertificate: async () => ({ ok: false, reason: 'not asked here' }) as const,
     },
     now: () => now,
   }
@@ -117,6 +119,7 @@ describe('grade', () => {
     const until = (signal: AbortSignal | undefined): Promise<never> =>
       new Promise(() => signal && signals.push(signal))
     const query = {
+      ...context.query,
       get: (_: string, signal?: AbortSignal) => until(signal),
       exec: (_: string, __: readonly string[], signal?: AbortSignal) => until(signal),
     }
