@@ -8,6 +8,7 @@ import { copyFile } from 'node:fs/promises'
 import { namespacesEngine } from '../engines/namespaces/index.ts'
 import { paths } from '../engines/namespaces/paths.ts'
 import { ENDPOINT, MANIFESTS } from '../cluster/facts.ts'
+import { releaseOf } from '../cluster/releases.ts'
 import type { Node } from '../engines/types.ts'
 import { HalabError } from '../errors.ts'
 import { createKubeClient } from '../kube/index.ts'
@@ -48,7 +49,10 @@ export async function makeGolden(
   await using booted = await bootCluster(
     {
       engine: namespacesEngine,
-      spec: { topology: { controlPlanes: 1, workers: 0, etcd: 'stacked', balancers: 1 } },
+      spec: {
+        topology: { controlPlanes: 1, workers: 0, etcd: 'stacked', balancers: 1 },
+        release: releaseOf(programs),
+      },
       binaries: paths.binaries,
       files: beginFiles(),
       socketDir: paths.sockets,

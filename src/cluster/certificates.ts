@@ -17,12 +17,14 @@ export interface Authority {
   subordinate(commonName: string): Promise<PemPair>
 }
 
-interface Leaf {
+interface Subject {
   readonly commonName: string
   readonly organization?: string
-  readonly usages: readonly ('server' | 'client')[]
   readonly names?: readonly string[]
   readonly addresses?: readonly string[]
+}
+interface Leaf extends Subject {
+  readonly usages: readonly ('server' | 'client')[]
   /** Number of days for which the certificate is valid. */
   readonly days?: number
 }
@@ -44,7 +46,9 @@ export async function createAuthority(commonName: string): Promise<Authority> {
 export async function openAuthority(pem: PemPair): Promise<Authority> {
   const cert = new x509.X509Certificate(pem.cert)
   const key = createPrivateKey(pem.key)
-  const algorithm = key.asymmetricKeyType === 'rsa' ? RSA : ALGORITHM
+  const isP384 = key.asymmetricKeyDetails?.namedCurve === 'secp384r1'
+  const ecdsa = isP384 ? { ...ALGORITHM, namedCurve: 'P-384' } : ALGORITHM
+  const algorithm = key.asymmetricKeyType === 'rsa' ? RSA : ecdsa
   const pkcs8 = key.export({ type: 'pkcs8', format: 'der' })
   return authorityOf(pem, {
     subject: cert.subjectName,
@@ -116,15 +120,11 @@ async function issue(issuer: Issuer, leaf: Leaf): Promise<PemPair> {
   return { cert: certificatePem(cert), key }
 }
 
-function subjectOf({ commonName, organization }: Leaf): x509.JsonName {
+function subjectOf({ commonName, organization }: Subject): x509.JsonName {
   return [...(organization ? [{ O: [organization] }] : []), { CN: [commonName] }]
 }
 
-function leafExtensions({ usages, names = [], addresses = [] }: Leaf): x509.Extension[] {
-  const alternatives: x509.JsonGeneralNames = [
-    ...names.map((value) => ({ type: 'dns' as const, value })),
-    ...addresses.map((value) => ({ type: 'ip' as const, value })),
-  ]
+function leafExtensions({ usages, ...subject }: Leaf): x509.Extension[] {
   return [
     new x509.BasicConstraintsExtension(false, undefined, true),
     new x509.KeyUsagesExtension(digitalSignature | keyEncipherment, true),
@@ -133,8 +133,30 @@ function leafExtensions({ usages, names = [], addresses = [] }: Leaf): x509.Exte
         (usage) => x509.ExtendedKeyUsage[usage === 'server' ? 'serverAuth' : 'clientAuth'],
       ),
     ),
-    ...(alternatives.length > 0 ? [new x509.SubjectAlternativeNameExtension(alternatives)] : []),
+    ...alternativeNames(subject),
   ]
+}
+
+function alternativeNames({ names = [], addresses = [] }: Subject): x509.Extension[] {
+  const alternatives: x509.JsonGeneralNames = [
+    ...names.map((value) => ({ type: 'dns' as const, value })),
+    ...addresses.map((value) => ({ type: 'ip' as const, value })),
+  ]
+  return alternatives.length > 0 ? [new x509.SubjectAlternativeNameExtension(alternatives)] : []
+}
+
+/** Creates a key, and a PKCS #10 request for its certificate. Both are in PEM. */
+export async function createSigningRequest(
+  subject: Subject,
+): Promise<{ request: string; key: string }> {
+  const keys = await generateKeys()
+  const { rawData } = await x509.Pkcs10CertificateRequestGenerator.create({
+    name: subjectOf(subject),
+    keys,
+    signingAlgorithm: ALGORITHM,
+    extensions: alternativeNames(subject),
+  })
+  return { request: pem('CERTIFICATE REQUEST', rawData), key: await privateKeyPem(keys) }
 }
 
 /** Creates the key pair that signs and verifies service account tokens. */

@@ -2,7 +2,8 @@
  * Cluster DNS as kubeadm 1.37 installs it:
  * https://github.com/kubernetes/kubernetes/blob/v1.37.3/cmd/kubeadm/app/phases/addons/dns/manifests.go
  */
-import { ADDON_VERSIONS, CLUSTER_DNS_ADDRESS, CLUSTER_DOMAIN } from './facts.ts'
+import { CLUSTER_DNS_ADDRESS, CLUSTER_DOMAIN } from './facts.ts'
+import { CURRENT, type Release } from './releases.ts'
 
 const NAME = 'coredns'
 const NAMESPACE = 'kube-system'
@@ -42,7 +43,7 @@ const COREFILE = `.:53 {
 }
 `
 
-export function dnsObjects() {
+export function dnsObjects(release: Release = CURRENT) {
   return [
     { apiVersion: 'v1', kind: 'ServiceAccount', metadata },
     { apiVersion: 'v1', kind: 'ConfigMap', metadata, data: { Corefile: COREFILE } },
@@ -71,7 +72,7 @@ export function dnsObjects() {
       subjects: [{ kind: 'ServiceAccount', ...metadata }],
     },
     service(),
-    deployment(),
+    deployment(release),
   ]
 }
 
@@ -103,7 +104,7 @@ function service() {
   }
 }
 
-function deployment() {
+function deployment(release: Release) {
   return {
     apiVersion: 'apps/v1',
     kind: 'Deployment',
@@ -112,12 +113,12 @@ function deployment() {
       replicas: 2,
       strategy: { type: 'RollingUpdate', rollingUpdate: { maxUnavailable: 1 } },
       selector: { matchLabels: LABELS },
-      template: { metadata: { labels: LABELS }, spec: podSpec() },
+      template: { metadata: { labels: LABELS }, spec: podSpec(release) },
     },
   }
 }
 
-function podSpec() {
+function podSpec(release: Release) {
   return {
     priorityClassName: 'system-cluster-critical',
     serviceAccountName: NAME,
@@ -141,7 +142,7 @@ function podSpec() {
       { key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' },
     ],
     nodeSelector: { 'kubernetes.io/os': 'linux' },
-    containers: [container()],
+    containers: [container(release)],
     dnsPolicy: 'Default',
     volumes: [
       {
@@ -152,7 +153,7 @@ function podSpec() {
   }
 }
 
-function container() {
+function container({ corednsTag }: Release) {
   const port = (name: string, containerPort: number, protocol = 'TCP') => ({
     name,
     containerPort,
@@ -160,7 +161,7 @@ function container() {
   })
   return {
     name: NAME,
-    image: `registry.k8s.io/coredns/coredns:v${ADDON_VERSIONS.coredns}`,
+    image: `registry.k8s.io/coredns/coredns:${corednsTag}`,
     imagePullPolicy: 'IfNotPresent',
     resources: { limits: { memory: '170Mi' }, requests: { cpu: '100m', memory: '70Mi' } },
     args: ['-conf', '/etc/coredns/Corefile'],

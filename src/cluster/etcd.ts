@@ -1,6 +1,6 @@
 import { HalabError } from '../errors.ts'
 import type { LabTimers, NodeName, NodeSummary, Topology } from '../wire/lab.ts'
-import { command } from './command-line.ts'
+import { command, type Flags } from './command-line.ts'
 import { DEFAULT_TIMERS, ETCD_DATA, PKI, PORTS } from './facts.ts'
 import { etcdNodes } from './layout.ts'
 
@@ -39,7 +39,6 @@ function member({ name, address }: NodeSummary): EtcdMember {
  */
 export function etcdCommand(node: NodeSummary, topology: Topology, timers: LabTimers): string[] {
   const { name, peerUrl, clientUrl } = member(node)
-  const quota = timers.etcdQuotaBytes ?? DEFAULT_TIMERS.etcdQuotaBytes
   return command('etcd', {
     'advertise-client-urls': clientUrl,
     'cert-file': `${PKI}/etcd/server.crt`,
@@ -56,11 +55,18 @@ export function etcdCommand(node: NodeSummary, topology: Topology, timers: LabTi
     'peer-client-cert-auth': 'true',
     'peer-key-file': `${PKI}/etcd/peer.key`,
     'peer-trusted-ca-file': `${PKI}/etcd/ca.crt`,
-    'quota-backend-bytes': quota === DEFAULT_TIMERS.etcdQuotaBytes ? undefined : String(quota),
     'snapshot-count': '10000',
     'trusted-ca-file': `${PKI}/etcd/ca.crt`,
     'watch-progress-notify-interval': '5s',
+    ...etcdExtras(timers),
   })
+}
+
+/** Returns etcd's flags that kubeadm does not set by itself. */
+export function etcdExtras({
+  etcdQuotaBytes: quota = DEFAULT_TIMERS.etcdQuotaBytes,
+}: LabTimers): Flags {
+  return quota === DEFAULT_TIMERS.etcdQuotaBytes ? {} : { 'quota-backend-bytes': String(quota) }
 }
 
 /**

@@ -83,6 +83,7 @@ export const PKI = '/etc/kubernetes/pki'
 export const MANIFESTS = '/etc/kubernetes/manifests'
 export const ETCD_DATA = '/var/lib/etcd'
 export const KUBELET_CONFIG = '/var/lib/kubelet/config.yaml'
+export const KUBELET_FLAGS = '/var/lib/kubelet/kubeadm-flags.env'
 export const KUBELET_KUBECONFIG = '/etc/kubernetes/kubelet.conf'
 export const KUBELET_PKI = '/var/lib/kubelet/pki'
 /**

@@ -4,22 +4,14 @@ import { CHECK_SCRIPT, CHECK_SCRIPT_CONTENT, haproxyConfig, keepalivedConfig } f
 import { baseSystem, readable, secret } from './base-system.ts'
 import type { PemPair } from './certificates.ts'
 import { homeOf } from './environment.ts'
-import {
-  ENDPOINT,
-  KUBELET_CONFIG,
-  KUBELET_PKI,
-  MANIFESTS,
-  PKI,
-  PORTS,
-  RUNTIME_ENDPOINT,
-  WORKSTATION_KUBECONFIG,
-} from './facts.ts'
+import { ENDPOINT, KUBELET_PKI, MANIFESTS, PKI, PORTS, WORKSTATION_KUBECONFIG } from './facts.ts'
 import { kubeconfig } from './kubeconfig.ts'
-import { kubeletConfig } from './kubelet-config.ts'
+import { kubeletConfigFiles } from './kubelet-config.ts'
 import { hasKubelet, layout, ofRole } from './layout.ts'
 import { staticPodManifest, staticPodOrder } from './manifests.ts'
-import { NETWORK_README, NETWORK_README_CONTENT } from './network-readme.ts'
 import { ADMIN, createPki, SUPER_ADMIN, type ControlPlanePairs, type Pki } from './pki.ts'
+import { CURRENT, packageFiles } from './releases.ts'
+import { runtimeFiles } from './runtime-files.ts'
 import { shellFiles } from './shell-files.ts'
 import type {
   AgentCredentials,
@@ -30,7 +22,7 @@ import type {
   NodeKit,
 } from './spec.ts'
 import { checkTimers } from './timers.ts'
-import { HAPROXY_CONFIG, KEEPALIVED_CONFIG, unitPath, unitsOf } from './units.ts'
+import { HAPROXY_CONFIG, KEEPALIVED_CONFIG, unitFiles, unitsOf } from './units.ts'
 
 /**
  * Creates all files of every node of a new cluster, with new keys, and the agent's own credentials. Throws
@@ -82,18 +74,13 @@ async function kitOf(
       ...baseSystem(node, spec.topology),
       ...shellFiles(node),
       [`${homeOf(node)}/.ssh/lab-key`]: secret(`${sshKey}\n`),
-      ...unitFiles(node, spec),
+      ...unitFiles(unitsOf(node, spec)),
       ...(await roleFiles(node, spec, pki)),
       ...(kubelet && kubeletFiles(node, kubelet, pki)),
+      ...(kubelet && packageFiles(spec.release ?? CURRENT)),
     }),
   )
   return { files, directories: directoriesOf(node), ...(kubelet && { kubelet }) }
-}
-
-function unitFiles(node: NodeSummary, spec: ClusterSpec): Files {
-  return Object.fromEntries(
-    unitsOf(node, spec).map(({ name, file }) => [unitPath(name), readable(file)]),
-  )
 }
 
 async function roleFiles(node: NodeSummary, spec: ClusterSpec, pki: Pki): Promise<Files> {
@@ -135,14 +122,14 @@ function balancerFiles(node: NodeSummary, { topology }: ClusterSpec): Files {
 
 function controlPlaneFiles(
   node: NodeSummary,
-  { topology, timers = {} }: ClusterSpec,
+  { topology, timers = {}, release }: ClusterSpec,
   pki: Pki,
   own: ControlPlanePairs,
 ): Files {
   const { kubernetes, etcd, frontProxy } = pki.authorities
   const manifests = staticPodOrder(topology).map((name) => [
     `${MANIFESTS}/${name}.yaml`,
-    secret(staticPodManifest(name, node, topology, timers)),
+    secret(staticPodManifest(name, node, topology, timers, release)),
   ])
   return {
     ...pair(`${PKI}/ca`, kubernetes.pem),
@@ -187,9 +174,6 @@ async function etcdFiles(node: NodeSummary, pki: Pki): Promise<Files> {
   }
 }
 
-const BUILT_IN =
-  '# In a lab these values are built into the kubelet: changes to this file have no effect.\n'
-
 /**
  * Returns the files of a node's kubelet. As with kubeadm, the kubelet of a control plane uses the API server on its own
  * node, and the kubelet of a worker uses the load balancer.
@@ -203,11 +187,8 @@ function kubeletFiles(node: NodeSummary, own: KubeletCredentials, pki: Pki): Fil
     ),
     [client]: secret(own.kubeletClient.cert + own.kubeletClient.key),
     ...pair(`${KUBELET_PKI}/kubelet`, own.kubeletServing),
-    [KUBELET_CONFIG]: readable(BUILT_IN + kubeletConfig()),
-    '/etc/crictl.yaml': readable(
-      `runtime-endpoint: ${RUNTIME_ENDPOINT}\nimage-endpoint: ${RUNTIME_ENDPOINT}\ntimeout: 10\n`,
-    ),
-    [NETWORK_README]: readable(NETWORK_README_CONTENT),
+    ...kubeletConfigFiles(),
+    ...runtimeFiles(),
   }
 }
 

@@ -67,16 +67,24 @@ export function controllerManagerCommand(timers: LabTimers): string[] {
     'cluster-signing-cert-file': `${PKI}/ca.crt`,
     'cluster-signing-key-file': `${PKI}/ca.key`,
     controllers: '*,bootstrapsigner,tokencleaner',
-    'flex-volume-plugin-dir': FLEX_VOLUMES,
-    'kube-api-burst': String(CONTROLLERS_BURST),
     kubeconfig,
-    ...leaderElection(timers),
-    'node-monitor-grace-period': changed('nodeMonitorGraceSeconds', timers),
+    'leader-elect': 'true',
     'requestheader-client-ca-file': `${PKI}/front-proxy-ca.crt`,
     'root-ca-file': `${PKI}/ca.crt`,
     'service-account-private-key-file': `${PKI}/sa.key`,
     'use-service-account-credentials': 'true',
+    ...controllerManagerExtras(timers),
   })
+}
+
+/** Returns the controller manager's flags that kubeadm does not set by itself. */
+export function controllerManagerExtras(timers: LabTimers): Flags {
+  return {
+    'flex-volume-plugin-dir': FLEX_VOLUMES,
+    'kube-api-burst': String(CONTROLLERS_BURST),
+    ...electionTimers(timers),
+    'node-monitor-grace-period': changed('nodeMonitorGraceSeconds', timers),
+  }
 }
 /**
  * Number of requests that the controller manager may send in a burst. A new leader requests an account and a token for
@@ -93,13 +101,13 @@ export function schedulerCommand(timers: LabTimers): string[] {
     'authorization-kubeconfig': kubeconfig,
     'bind-address': '127.0.0.1',
     kubeconfig,
-    ...leaderElection(timers),
+    'leader-elect': 'true',
+    ...electionTimers(timers),
   })
 }
 
-function leaderElection(timers: LabTimers): Flags {
+export function electionTimers(timers: LabTimers): Flags {
   return {
-    'leader-elect': 'true',
     'leader-elect-lease-duration': changed('leaseDurationSeconds', timers),
     'leader-elect-renew-deadline': changed('renewDeadlineSeconds', timers),
     'leader-elect-retry-period': changed('retryPeriodSeconds', timers),

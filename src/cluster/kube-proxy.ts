@@ -2,7 +2,9 @@
  * kube-proxy as kubeadm 1.37 installs it, in nftables mode:
  * https://github.com/kubernetes/kubernetes/blob/v1.37.3/cmd/kubeadm/app/phases/addons/proxy/manifests.go
  */
-import { ENDPOINT, POD_CIDR, PORTS, VERSIONS } from './facts.ts'
+import { ENDPOINT, POD_CIDR, PORTS } from './facts.ts'
+import { BOOTSTRAP_TOKENS, readers } from './kubeadm/roles.ts'
+import { CURRENT, type Release } from './releases.ts'
 import { yamlOf } from './yaml.ts'
 
 const NAME = 'kube-proxy'
@@ -13,9 +15,11 @@ export const KUBE_PROXY_DAEMON_SET = `/apis/apps/v1/namespaces/${NAMESPACE}/daem
 const ACCOUNT = '/var/run/secrets/kubernetes.io/serviceaccount'
 const FOLDER = '/var/lib/kube-proxy'
 
-export function kubeProxyObjects() {
+export function kubeProxyObjects(release: Release = CURRENT) {
   const account = { apiVersion: 'v1', kind: 'ServiceAccount', metadata }
-  return [account, roleBinding(), configMap(), daemonSet()]
+  // `kubeadm join` reads the ConfigMap.
+  const joining = readers(metadata, NAME, [BOOTSTRAP_TOKENS])
+  return [account, roleBinding(), ...joining, configMap(), daemonSet(release)]
 }
 
 function roleBinding() {
@@ -79,7 +83,7 @@ function kubeconfig(): string {
   })
 }
 
-function daemonSet() {
+function daemonSet(release: Release) {
   return {
     apiVersion: 'apps/v1',
     kind: 'DaemonSet',
@@ -87,12 +91,12 @@ function daemonSet() {
     spec: {
       selector: { matchLabels: LABELS },
       updateStrategy: { type: 'RollingUpdate' },
-      template: { metadata: { labels: LABELS }, spec: podSpec() },
+      template: { metadata: { labels: LABELS }, spec: podSpec(release) },
     },
   }
 }
 
-function podSpec(): object {
+function podSpec({ version }: Release): object {
   return {
     priorityClassName: 'system-node-critical',
     hostNetwork: true,
@@ -102,7 +106,7 @@ function podSpec(): object {
     containers: [
       {
         name: NAME,
-        image: `registry.k8s.io/kube-proxy:v${VERSIONS.kubernetes}`,
+        image: `registry.k8s.io/kube-proxy:v${version}`,
         imagePullPolicy: 'IfNotPresent',
         command: [NAME, `--config=${FOLDER}/config.conf`, '--hostname-override=$(NODE_NAME)'],
         env: [{ name: 'NODE_NAME', valueFrom: { fieldRef: { fieldPath: 'spec.nodeName' } } }],

@@ -1,18 +1,32 @@
 /** The nodes' systemd units, for all services that are not static Pods. An administrator can read the unit files. */
 import type { NodeSummary } from '../wire/lab.ts'
+import { readable } from './base-system.ts'
 import { etcdCommand } from './etcd.ts'
-import { KUBELET_CONFIG, KUBELET_KUBECONFIG } from './facts.ts'
-import type { ClusterSpec } from './spec.ts'
+import { KUBELET_CONFIG, KUBELET_FLAGS, KUBELET_KUBECONFIG } from './facts.ts'
+import type { ClusterSpec, NodeFile } from './spec.ts'
 
 export interface Unit {
   /** Name of the unit, without `.service`. */
   readonly name: string
   readonly file: string
+  /** Contents of the unit's drop-ins, by file name. */
+  readonly dropIns?: Readonly<Record<string, string>>
 }
 
 /** Folder of all units. Some units would normally be in /usr, but /usr belongs to the host machine and is read-only. */
 export const UNIT_FOLDER = '/etc/systemd/system'
 export const unitPath = (name: string) => `${UNIT_FOLDER}/${name}.service`
+
+/** Returns the files of these units, by path. */
+export function unitFiles(units: readonly Unit[]): Record<string, NodeFile> {
+  const files: Record<string, NodeFile> = {}
+  for (const { name, file, dropIns = {} } of units) {
+    files[unitPath(name)] = readable(file)
+    for (const [dropIn, text] of Object.entries(dropIns))
+      files[`${unitPath(name)}.d/${dropIn}`] = readable(text)
+  }
+  return files
+}
 
 export const HAPROXY_CONFIG = '/etc/haproxy/haproxy.cfg'
 export const KEEPALIVED_CONFIG = '/etc/keepalived/keepalived.conf'
@@ -75,7 +89,7 @@ WantedBy=multi-user.target
 `,
 }
 
-/** Unit of the kubelet, as in kubeadm's package. A comment in the unit explains the only difference. */
+/** Unit of the kubelet, with the settings that the packages `kubelet` and `kubeadm` install. */
 const KUBELET: Unit = {
   name: 'kubelet',
   file: `[Unit]
@@ -83,9 +97,9 @@ Description=kubelet: The Kubernetes Node Agent
 Documentation=https://kubernetes.io/docs/
 
 [Service]
-# This lab has its own kubelet, which runs outside the node: it has no process here and ignores changes to these flags.
-# It reads ${KUBELET_KUBECONFIG} when it starts.
-ExecStart=kubelet --kubeconfig=${KUBELET_KUBECONFIG} --config=${KUBELET_CONFIG}
+# This lab has its own kubelet, which runs outside the node and has no process here. It follows its flags and files, and
+# its journal names the settings that have no effect.
+ExecStart=kubelet
 Restart=always
 RestartSec=10
 StartLimitIntervalSec=0
@@ -93,6 +107,18 @@ StartLimitIntervalSec=0
 [Install]
 WantedBy=multi-user.target
 `,
+  dropIns: {
+    '10-kubeadm.conf': `[Service]
+Environment="KUBELET_KUBECONFIG_ARGS=--bootstrap-kubeconfig=/etc/kubernetes/bootstrap-kubelet.conf --kubeconfig=${KUBELET_KUBECONFIG}"
+Environment="KUBELET_CONFIG_ARGS=--config=${KUBELET_CONFIG}"
+# kubeadm init and kubeadm join write KUBELET_KUBEADM_ARGS to this file.
+EnvironmentFile=-${KUBELET_FLAGS}
+# Set KUBELET_EXTRA_ARGS in this file for flags of your own.
+EnvironmentFile=-/etc/default/kubelet
+ExecStart=
+ExecStart=kubelet $KUBELET_KUBECONFIG_ARGS $KUBELET_CONFIG_ARGS $KUBELET_KUBEADM_ARGS $KUBELET_EXTRA_ARGS
+`,
+  },
 }
 
 function etcdUnit(command: readonly string[]): Unit {

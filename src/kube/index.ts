@@ -3,8 +3,9 @@
  * too much for the boot path; its types cost nothing and are used here as they are.
  */
 export { startDeadline } from './deadline.ts'
+export { forwardingClient } from './forwarding-client.ts'
 export { createKubeClient } from './kube-client.ts'
 export type { KubeClient } from './kube-client.ts'
-export { failureReason, isKubeApiError } from './kube-error.ts'
+export { failureReason, isKubeApiError, KubeNetworkError } from './kube-error.ts'
 export { listAndWatch } from './list-and-watch.ts'
 export type * from './kube-objects.ts'

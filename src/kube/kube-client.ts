@@ -17,6 +17,8 @@ export interface KubeClientOptions {
   readonly ca: string
   readonly cert?: string
   readonly key?: string
+  /** A bearer token, for a client that has no certificate. */
+  readonly token?: string
   /** Time limit for each request, from connecting to the last byte of the response. */
   readonly timeoutMs?: number
   /** Resolves when the server is up. Until then, requests do not fail but wait, up to their time limit. */
@@ -101,6 +103,8 @@ export function createKubeClient(options: KubeClientOptions): KubeClient {
   const secureContext = createSecureContext({ ...options, ecdhCurve: 'X25519' })
   const requests = openPool(options, secureContext, POOL_CONNECTIONS, defaultTimeoutMs)
   const watches = openPool(options, secureContext, null, defaultTimeoutMs)
+  const dispatch = (...request: Parameters<typeof toDispatch>) =>
+    withToken(toDispatch(...request), options.token)
   let starting = options.serverUp
   void starting?.then(() => (starting = undefined))
 
@@ -113,7 +117,7 @@ export function createKubeClient(options: KubeClientOptions): KubeClient {
     const sentAt = performance.now()
     try {
       if (starting) await beforeAbort(starting, deadline.signal)
-      const answer = await requests.request(toDispatch(method, path, request, deadline.signal))
+      const answer = await requests.request(dispatch(method, path, request, deadline.signal))
       const text = await answer.body.text()
       return { status: answer.statusCode, text, tookMs: performance.now() - sentAt }
     } catch (error) {
@@ -145,7 +149,7 @@ export function createKubeClient(options: KubeClientOptions): KubeClient {
     const ending = startDeadline(seconds * 1_000 + defaultTimeoutMs, opening.signal)
     try {
       if (starting) await beforeAbort(starting, opening.signal)
-      const answer = await watches.request(toDispatch('GET', path, { query: full }, ending.signal))
+      const answer = await watches.request(dispatch('GET', path, { query: full }, ending.signal))
       if (answer.statusCode >= 400) {
         throw asApiError(answer.statusCode, await answer.body.text(), `WATCH ${path}`)
       }
@@ -246,6 +250,12 @@ function toDispatch(
     },
     body: request.body === undefined ? null : JSON.stringify(request.body),
   }
+}
+
+function withToken(request: Dispatcher.RequestOptions, token?: string): Dispatcher.RequestOptions {
+  if (token === undefined) return request
+  const headers = request.headers as Record<string, string>
+  return { ...request, headers: { ...headers, authorization: `Bearer ${token}` } }
 }
 
 function queryString(query: Query): string {

@@ -4,7 +4,7 @@
  * with the API like any other kubelet.
  *
  *   const runtime = createContainerRuntime(node, knownImages())   // once per power-on
- *   await using kubelet = await startKubelet({ node, runtime, serving, socketDir })
+ *   await using kubelet = await startKubelet({ node, runtime, flags, socketDir })
  */
 export { createContainerRuntime } from './runtime/container-runtime.ts'
 export type { ContainerRuntime } from './runtime/container-runtime.ts'

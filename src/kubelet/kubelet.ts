@@ -1,56 +1,52 @@
 import { join } from 'node:path'
 import type { Node } from '../engines/types.ts'
-import { createKubeClient } from '../kube/index.ts'
-import type { KubeClient, KubePod } from '../kube/index.ts'
+import type { KubePod } from '../kube/index.ts'
 import type { Addon } from '../wire/addons.ts'
-import { warnOfService } from './api-sync/service-warning.ts'
 import { followApiPods } from './api-sync/api-pods.ts'
 import type { ApiPods } from './api-sync/api-pods.ts'
-import type { ContainerRuntime } from './runtime/container-runtime.ts'
 import { createEventWriter } from './api-sync/events.ts'
-import { type KubeletApi, readKubeconfig } from './api-sync/kubeconfig.ts'
-import { type Journal, openJournal } from './logs/journal.ts'
-import { DEFAULT_TIMERS } from './common/limits.ts'
-import type { KubeletTimers } from './common/limits.ts'
 import { machineFacts } from './api-sync/machine-facts.ts'
-import { watchManifests } from './pods/manifest-source.ts'
 import type { NodeFacts } from './api-sync/node-object.ts'
 import { keepLease, keepNodeStatus, labelRole, registerNode } from './api-sync/node-registration.ts'
-import { createPods } from './pods/pods.ts'
-import type { Pods } from './pods/pods.ts'
+import { warnOfService } from './api-sync/service-warning.ts'
+import { DEFAULT_TIMERS } from './common/limits.ts'
+import type { KubeletTimers } from './common/limits.ts'
 import { repeat, rest } from './common/repeat.ts'
 import type { LoopContext } from './common/repeat.ts'
-import { serveHealth } from './server/health.ts'
+import { openApi, rotateServing } from './credentials/index.ts'
 import { createServices } from './environment/services.ts'
+import { openJournal } from './logs/journal.ts'
+import { watchManifests } from './pods/manifest-source.ts'
+import { createPods } from './pods/pods.ts'
+import type { Pods } from './pods/pods.ts'
+import type { ContainerRuntime } from './runtime/container-runtime.ts'
+import { serveHealth } from './server/health.ts'
 import { serveKubelet } from './server/serving.ts'
-import { createTokenReviews } from './server/token-review.ts'
+import { createTokenReviews, NO_TOKENS } from './server/token-review.ts'
+import { configDocument, timersOf } from './settings/index.ts'
+import { type Preset, readStart } from './start.ts'
 import { createMeter } from './usage/index.ts'
 import { createApiObjects, createTokens, createVolumes } from './volumes/index.ts'
 import type { ApiObjects } from './volumes/index.ts'
-import type { ServingIdentity } from './server/serving-context.ts'
 
 export interface KubeletOptions {
   readonly node: Node
   readonly runtime: ContainerRuntime
-  /** The API server to use. If absent, it is that of the node's kubeconfig. */
-  readonly api?: KubeletApi
-  /** Resolves when that server is up. If absent, requests are repeated until the server answers. */
-  readonly serverUp?: Promise<void>
+  /** The command line, without the program. It names the files on the node that have all other settings. */
+  readonly flags: readonly string[]
+  readonly preset?: Preset | undefined
+  /** Resolves when the API server is up. If absent, requests are repeated until the server answers. */
+  readonly serverUp?: Promise<void> | undefined
   /** All addons of the lab. If given, the kubelet warns of new Services that cannot work without others. */
-  readonly addons?: readonly Addon[]
-  readonly serving: ServingIdentity
+  readonly addons?: readonly Addon[] | undefined
   /**
    * Folder where the agent creates Unix sockets. The path must be short, because a socket's path has at most 107 bytes.
    */
   readonly socketDir: string
-  /**
-   * Opens an administrator's client, which sets the role label and is then closed. If absent, this kubelet does not set
-   * the label.
-   */
-  readonly admin?: () => KubeClient
   /** Called with each line of the kubelet's log. */
   readonly onLog?: (line: string) => void
   readonly facts?: Partial<NodeFacts>
+  /** These override the timers of the configuration file. */
   readonly timers?: Partial<KubeletTimers>
 }
 
@@ -68,85 +64,91 @@ export interface Kubelet extends AsyncDisposable {
 
 /**
  * Starts a kubelet. Resolves when its static Pods are being started, and does not wait for the API. Throws HalabError
- * `bad-kubeconfig`, which is also in the kubelet's log.
+ * `bad-kubelet-setting`, which is also in the kubelet's log.
  */
 export async function startKubelet(options: KubeletOptions): Promise<Kubelet> {
-  const { node, runtime } = options
-  const timers = { ...DEFAULT_TIMERS, ...options.timers }
-  const facts = { ...machineFacts(), bootId: runtime.bootId, ...options.facts }
+  const { node, runtime, socketDir, serverUp } = options
   const journal = openJournal(node, options.onLog)
+  const start = await readStart(node, options.flags, options.preset, journal)
+  const { settings, identity } = start
+  const { config, nodeName } = settings
+  const timers = { ...DEFAULT_TIMERS, ...timersOf(config), ...options.timers }
+  const facts = { ...machineFacts(), bootId: runtime.bootId, ...options.facts }
   const stopping = new AbortController()
   const { signal } = stopping
   const { activity } = runtime
+  const shared = { node, nodeName, settings, journal, activity, signal }
   await using undo = new AsyncDisposableStack()
-  const server = options.api ?? configuredApi(node, journal)
-  journal.log(`"Starting kubelet" node="${node.name}" server="${server.host}:${server.port}"`)
+  undo.defer(() => stopping.abort())
 
-  const client = await connect(options, server, timers)
-  undo.defer(() => client.close())
-  const events = createEventWriter(client, node.name, signal)
-  const allocatable = facts
+  const timeoutMs = timers.requestTimeoutMs
+  const { client, identified } = undo.use(openApi({ ...shared, timeoutMs, serverUp }, identity))
+  const events = createEventWriter(client, nodeName, signal)
   const objects = createApiObjects(client, signal)
-  const services = createServices(client, { activity, signal }, (service) => {
+  const services = createServices(client, shared, (service) => {
     if (options.addons) void warnOfService(client, options.addons, service)
   })
   const tokens = createTokens(client, signal)
-  let api: ApiPods | null = null
+  let api: ApiPods | undefined
   const pods = createPods({
     node,
     runtime,
     journal,
-    volumes: createVolumes({ node, objects, tokens, allocatable }),
+    volumes: createVolumes({ node, objects, tokens, allocatable: facts }),
     objects,
     services,
-    allocatable,
-    event: events.write,
+    allocatable: facts,
+    dns: { servers: config.clusterDNS, domain: config.clusterDomain },
+    event: identity ? events.write : () => undefined,
     statusChanged: () => api?.reconcile(),
     confirmDeleted: async (pod, last) => api?.confirmDeleted(pod, last),
     signal,
   })
   undo.defer(() => pods.detach())
-  const manifests = await watchManifests({
-    node,
-    activity,
-    journal,
-    rescanMs: timers.rescanMs,
-    onPods: pods.setStatic,
-  })
-  undo.use(manifests)
-  const shared = { node, client, journal, activity, signal }
-  const context = { ...shared, admin: options.admin, facts, timers, event: events.writeOfNode }
-  api = followApiPods({
-    ...context,
-    nodeName: node.name,
-    workers: pods.workers,
-    onPods: pods.setBound,
-  })
-  const follow = api
-  const registered = registerNode(context).then((registeredNode) => {
-    if (!registeredNode) return
-    follow.setNode(registeredNode)
-    services.follow()
-    void keepVolumes(context, timers.volumeResyncMs, objects, pods)
-    void labelRole(context, registeredNode)
-    void keepNodeStatus(context)
-    void keepLease(context, registeredNode.metadata?.uid ?? '', follow.reconnect)
-  })
-  undo.use(
+  const { staticPodPath: folder } = config
+  const source = { ...shared, rescanMs: timers.rescanMs, onPods: pods.setStatic }
+  const manifests = folder ? undo.use(await watchManifests({ ...source, folder })) : undefined
+  if (!manifests) pods.setStatic(new Map())
+  if (!identity) pods.setBound(new Map())
+
+  const asksApi = identity !== undefined && config['authentication.webhook.enabled']
+  const server = undo.use(
     await serveKubelet({
       node,
       runtime,
-      identity: options.serving,
-      socketPath: join(options.socketDir, `kubelet-${node.name}.sock`),
+      identity: start.serving,
+      listen: { address: config.address, port: config.port },
+      socketPath: join(socketDir, `kubelet-${node.name}.sock`),
+      config: configDocument(config),
       pods: pods.list,
       podUid: pods.uidOf,
-      reviews: createTokenReviews(client, node.name),
+      reviews: asksApi ? createTokenReviews(client, nodeName) : NO_TOKENS,
       meter: createMeter(node, runtime),
       memoryBytes: facts.memoryBytes,
     }),
   )
+  if (config.healthzPort !== 0) {
+    const listen = { address: config.healthzBindAddress, port: config.healthzPort }
+    undo.use(await serveHealth(node, listen, join(socketDir, `kubelet-health-${node.name}.sock`)))
+  }
 
-  undo.use(await serveHealth(node, join(options.socketDir, `kubelet-health-${node.name}.sock`)))
+  async function joinCluster(): Promise<void> {
+    if (signal.aborted) return
+    const { machine, admin } = start
+    const context = { ...shared, client, machine, admin, facts, timers, event: events.writeOfNode }
+    api = followApiPods({ ...context, workers: pods.workers, onPods: pods.setBound })
+    const registered = await registerNode(context)
+    if (!registered) return
+    api.setNode(registered)
+    services.follow()
+    void keepVolumes(context, timers.volumeResyncMs, objects, pods)
+    void labelRole(context, registered)
+    void keepNodeStatus(context)
+    void keepLease(context, registered.metadata?.uid ?? '', api.reconnect)
+    if (config.serverTLSBootstrap) void rotateServing(context, server.useCertificate)
+  }
+  const ended = Promise.withResolvers<void>()
+  const registered = Promise.race([identified.then(joinCluster), ended.promise])
 
   const owned = undo.move()
   let stopped: Promise<void> | null = null
@@ -156,6 +158,7 @@ export async function startKubelet(options: KubeletOptions): Promise<Kubelet> {
     node.poweredOff.removeEventListener('abort', onPowerOff)
     journal.log('"Shutting down kubelet"')
     stopping.abort()
+    ended.resolve()
     await owned.disposeAsync()
     await journal.flush()
   }
@@ -165,7 +168,7 @@ export async function startKubelet(options: KubeletOptions): Promise<Kubelet> {
   return {
     registered,
     pods: pods.list,
-    rescan: () => manifests.rescan(),
+    rescan: async () => manifests?.rescan(),
     stop,
     [Symbol.asyncDispose]: stop,
   }
@@ -188,31 +191,4 @@ async function keepVolumes(
     },
     () => everyMs,
   )
-}
-
-function configuredApi(node: Node, journal: Journal): KubeletApi {
-  try {
-    return readKubeconfig(node)
-  } catch (error) {
-    journal.error('"command failed"', error)
-    throw error
-  }
-}
-
-/** Creates the kubelet's client for the API. All of its requests come from the node's own network. */
-async function connect(
-  { node, serverUp }: KubeletOptions,
-  api: KubeletApi,
-  timers: KubeletTimers,
-): Promise<KubeClient> {
-  const { host, address = host, port, ca, cert, key } = api
-  return createKubeClient({
-    server: `https://${host}:${port}`,
-    socketPath: await node.relay({ host: address, port }),
-    ca,
-    cert,
-    key,
-    timeoutMs: timers.requestTimeoutMs,
-    serverUp,
-  })
 }

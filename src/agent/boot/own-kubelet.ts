@@ -3,50 +3,57 @@ import type { AgentCredentials, KubeletCredentials, Unit } from '../../cluster/i
 import { PORTS } from '../../cluster/facts.ts'
 import type { Node } from '../../engines/types.ts'
 import { createKubeClient } from '../../kube/index.ts'
+import { installedKubeletVersion } from '../../kubelet/common/installed-version.ts'
 import { type ContainerRuntime, type Kubelet, startKubelet } from '../../kubelet/index.ts'
 import { type Addon, withNeeded } from '../../wire/addons.ts'
-import { ignoredSettings, type Init } from '../units/index.ts'
+import type { Init } from '../units/index.ts'
 
 export interface KubeletSetting {
   readonly addons: readonly Addon[]
   readonly credentials: AgentCredentials
-  /** Credentials of the node's kubelet; absent on nodes without a kubelet. */
+  /** Credentials that the lab has issued to the node's kubelet; absent if the lab has not made the node join. */
   readonly kubelet?: KubeletCredentials
   readonly units: readonly Unit[]
   readonly socketDir: string
   /** Resolves when the API server that the node's kubelet uses is up. The kubelet starts to use it only then. */
-  readonly serverUp: Promise<void>
+  readonly serverUp?: Promise<void>
 }
 
 /** The journal writes a boot's id without dashes, and the Node's status with them. */
 const asUuid = (id: string) => id.replace(/^(\w{8})(\w{4})(\w{4})(\w{4})/, '$1-$2-$3-$4-')
 
-export async function startKubeletOf(
+interface Starter {
+  readonly init: Init
+  readonly runtime: ContainerRuntime
+  /** The unit's command line, without the program. */
+  readonly flags: readonly string[]
+}
+
+export function startKubeletOf(
   node: Node,
-  { init, runtime }: { readonly init: Init; readonly runtime: ContainerRuntime },
+  { init, runtime, flags }: Starter,
   options: KubeletSetting,
 ): Promise<Kubelet> {
-  const { kubelet: credentials } = options
-  if (!credentials) throw new Error('this machine is not a node of the cluster')
-  const onLog = (line: string) =>
-    init.journal.say('kubelet', { identifier: 'kubelet', pid: 0 }, line)
-  const original = options.units.find(({ name }) => name === 'kubelet')?.file ?? ''
-  for (const line of ignoredSettings(node, init.find('kubelet')?.text ?? original, original))
-    onLog(line)
+  const { kubelet: issued, credentials, serverUp, socketDir } = options
+  const admin = () =>
+    createKubeClient({
+      server: `https://${node.address}:${PORTS.api}`,
+      ca: credentials.ca,
+      ...credentials.recorder,
+    })
   return startKubelet({
     node,
     runtime,
-    serverUp: options.serverUp,
-    facts: { bootId: asUuid(init.journal.boots.at(-1)?.id ?? runtime.bootId) },
-    addons: withNeeded(options.addons),
-    serving: { ...credentials.kubeletServing, ca: options.credentials.ca },
-    socketDir: options.socketDir,
-    admin: () =>
-      createKubeClient({
-        server: `https://${node.address}:${PORTS.api}`,
-        ca: options.credentials.ca,
-        ...options.credentials.recorder,
-      }),
-    onLog,
+    flags,
+    serverUp,
+    socketDir,
+    preset: issued && { certificate: issued.kubeletClient.cert, admin },
+    // A learner who builds the cluster also decides about its addons.
+    addons: issued && withNeeded(options.addons),
+    facts: {
+      bootId: asUuid(init.journal.boots.at(-1)?.id ?? runtime.bootId),
+      version: installedKubeletVersion(node),
+    },
+    onLog: (line) => init.journal.say('kubelet', { identifier: 'kubelet', pid: 0 }, line),
   })
 }

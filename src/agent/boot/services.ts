@@ -52,15 +52,16 @@ export function createNodeServices(node: Node, options: ServiceOptions): NodeSer
     topology: options.topology,
     units: options.units.map(({ name }) => name),
     mains: {
-      kubelet: () => kubeletMain(node.name, startOwnKubelet, node.poweredOff, options.process),
+      kubelet: (flags) =>
+        kubeletMain(node.name, () => startOwnKubelet(flags), node.poweredOff, options.process),
     },
   })
 
   const power = createMachinePower({ node, journal: init.journal, change: options.changePower })
 
-  async function startOwnKubelet(): Promise<Kubelet> {
+  async function startOwnKubelet(flags: readonly string[]): Promise<Kubelet> {
     if (!runtime) throw new Error('this machine is not a node of the cluster')
-    kubelet = await startKubeletOf(node, { init, runtime }, options)
+    kubelet = await startKubeletOf(node, { init, runtime, flags }, options)
     return kubelet
   }
 

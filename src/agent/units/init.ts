@@ -3,6 +3,7 @@
  * power, and does what `systemctl` requests.
  */
 import { readdir, symlink } from 'node:fs/promises'
+import { posix } from 'node:path'
 import { nodeEnvironment, UNIT_FOLDER, unitPath } from '../../cluster/index.ts'
 import type { Node } from '../../engines/types.ts'
 import { nodeActivity } from '../../kubelet/common/activity.ts'
@@ -26,8 +27,11 @@ export interface InitOptions {
   readonly topology: Topology
   /** Units that are enabled when the node boots for the first time. */
   readonly units: readonly string[]
-  /** Functions that start a unit's main process outside the node, by unit. Only the kubelet has such a process. */
-  readonly mains?: Readonly<Record<string, () => Promise<MainProcess>>>
+  /**
+   * Functions that start a unit's main process outside the node, by unit. They get the command line without the program.
+   * Only the kubelet has such a process.
+   */
+  readonly mains?: Readonly<Record<string, (flags: readonly string[]) => Promise<MainProcess>>>
 }
 
 export interface LoadedUnit {
@@ -164,8 +168,11 @@ export function createInit({ node, topology, units, mains = {} }: InitOptions): 
           ...files,
         ) as Record<string, string>
       },
-      startMain: (argv, settings, env) =>
-        mains[name]?.() ?? startProcess(name, argv, settings, env),
+      startMain(argv, settings, env) {
+        const [program = '', ...flags] = argv
+        const isOwn = Object.hasOwn(mains, name) && posix.basename(program) === name
+        return (isOwn ? mains[name]?.(flags) : undefined) ?? startProcess(name, argv, settings, env)
+      },
       control: (argv, env) =>
         node.exec(argv, { env, timeoutMs: LIMITS.unitControlTimeoutMs, signal: node.poweredOff }),
     }

@@ -56,8 +56,8 @@ test('a kubelet that fails to stop still exits', async () => {
   expect(await main.exited).toEqual({ code: 1, signal: null })
 }, 5_000)
 
-test('a kubelet that refuses its kubeconfig exits with 1', async () => {
-  const start = () => Promise.reject(new HalabError('bad-kubeconfig', 'no such file'))
+test('a kubelet that refuses its settings exits with 1', async () => {
+  const start = () => Promise.reject(new HalabError('bad-kubelet-setting', 'no such file'))
   const main = await kubeletMain('w-1', start, new AbortController().signal, () => undefined)
   expect(await main.exited).toEqual({ code: 1, signal: null })
 })

@@ -4,7 +4,7 @@ import { isHalabError } from '../../errors.ts'
 import type { Kubelet } from '../../kubelet/index.ts'
 import type { MainProcess } from './service-state.ts'
 
-/** A kubelet that refuses its kubeconfig exits with 1, so that its unit starts it again. */
+/** A kubelet that refuses its settings exits with 1, so that its unit starts it again. */
 const REFUSED: MainProcess = {
   pid: 0,
   exited: Promise.resolve({ code: 1, signal: null }),
@@ -21,7 +21,7 @@ export async function kubeletMain(
   try {
     return await mainOf(node, await start(), off, tell)
   } catch (error) {
-    if (isHalabError(error) && error.code === 'bad-kubeconfig') return REFUSED
+    if (isHalabError(error) && error.code === 'bad-kubelet-setting') return REFUSED
     throw error
   }
 }

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
 import os from 'node:os'
+import { VERSIONS } from '../../cluster/facts.ts'
 import type { NodeFacts } from './node-object.ts'
 
 const ARCHITECTURES: Readonly<Record<string, string>> = { x64: 'amd64', arm64: 'arm64' }
@@ -17,7 +18,7 @@ export function machineFacts(): Omit<NodeFacts, 'bootId'> {
     kernelVersion: os.release(),
     osImage: osImage(),
     architecture: ARCHITECTURES[os.arch()] ?? os.arch(),
-    labels: {},
+    version: VERSIONS.kubernetes,
   }
 }
 

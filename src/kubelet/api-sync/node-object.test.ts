@@ -10,24 +10,27 @@ const facts: NodeFacts = {
   osImage: 'Debian',
   architecture: 'amd64',
   bootId: 'b-1',
-  labels: { zone: 'a' },
+  version: '1.36.8',
 }
 const machine = {
   name: 'cp-1',
-  role: 'control-plane',
   address: '172.30.0.11',
-  podCidr: '10.244.11.0/24',
-} as const
+  port: 10250,
+  maxPods: 110,
+  labels: { zone: 'a' },
+  taints: [],
+}
 const now = new Date('2026-11-21T08:00:00Z')
 
-test('control planes register with their taint, workers without one, and neither with the role label', () => {
-  const plane = nodeObject(machine, facts, now)
-  expect(plane.spec?.taints).toEqual([
-    { key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' },
-  ])
-  // With a `node-role` label, NodeRestriction would refuse the whole Node.
-  expect(Object.keys(plane.metadata?.labels ?? {}).join()).not.toContain('node-role')
-  expect(nodeObject({ ...machine, role: 'worker' }, facts, now).spec?.taints).toBeUndefined()
+test('a Node has the version that is installed, and no Pod range or taint unless it is given one', () => {
+  const plain = nodeObject(machine, facts, now)
+  expect(plain.spec).toEqual({})
+  expect(plain.metadata?.labels).toMatchObject({ zone: 'a', 'kubernetes.io/hostname': 'cp-1' })
+  expect(plain.status?.nodeInfo?.kubeletVersion).toBe('v1.36.8')
+  const taints = [{ key: 'dedicated', effect: 'NoSchedule' }]
+  const podCidr = '10.244.11.0/24'
+  const { spec } = nodeObject({ ...machine, taints, podCidr }, facts, now)
+  expect(spec).toEqual({ taints, podCIDR: podCidr, podCIDRs: [podCidr] })
 })
 
 test('new heartbeats alone do not change the status, but a status from the node controller does', () => {

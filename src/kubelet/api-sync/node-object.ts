@@ -1,5 +1,3 @@
-import { PORTS, VERSIONS } from '../../cluster/facts.ts'
-import type { Node } from '../../engines/types.ts'
 import type { KubeNode, KubeNodeCondition } from '../../kube/index.ts'
 import { seconds } from '../pods/pod-status.ts'
 
@@ -13,17 +11,26 @@ export interface NodeFacts {
   /** Go's name of the architecture: `amd64`, `arm64`. */
   readonly architecture: string
   readonly bootId: string
-  /** Labels in addition to those that every kubelet sets. */
-  readonly labels: Readonly<Record<string, string>>
+  /** Version of the kubelet that is installed on the machine, without `v`. */
+  readonly version: string
 }
 
 export const CONTROL_PLANE_LABEL = 'node-role.kubernetes.io/control-plane'
-const KUBELET_VERSION = `v${VERSIONS.kubernetes}`
-const MAX_PODS = '110'
 
-type Machine = Pick<Node, 'name' | 'role' | 'address' | 'podCidr'>
+/** What the kubelet's settings say about its Node. */
+export interface Machine {
+  readonly name: string
+  readonly address: string
+  readonly port: number
+  readonly maxPods: number
+  /** Labels in addition to those that every kubelet sets. */
+  readonly labels: Readonly<Record<string, string>>
+  readonly taints: NonNullable<NonNullable<KubeNode['spec']>['taints']>
+  /** If absent, the controller manager may assign a range. Pods get their addresses from the lab's range anyway. */
+  readonly podCidr?: string
+}
 
-/** Returns the Node as a kubelet registers it. Control-plane nodes get the same taint as with kubeadm. */
+/** Returns the Node as a kubelet registers it. */
 export function nodeObject(machine: Machine, facts: NodeFacts, now: Date): KubeNode {
   return {
     apiVersion: 'v1',
@@ -36,16 +43,13 @@ export function nodeObject(machine: Machine, facts: NodeFacts, now: Date): KubeN
         'kubernetes.io/arch': facts.architecture,
         'beta.kubernetes.io/os': 'linux',
         'beta.kubernetes.io/arch': facts.architecture,
-        ...facts.labels,
+        ...machine.labels,
       },
       annotations: { 'volumes.kubernetes.io/controller-managed-attach-detach': 'true' },
     },
     spec: {
-      podCIDR: machine.podCidr,
-      podCIDRs: [machine.podCidr],
-      ...(machine.role === 'control-plane' && {
-        taints: [{ key: CONTROL_PLANE_LABEL, effect: 'NoSchedule' }],
-      }),
+      ...(machine.podCidr && { podCIDR: machine.podCidr, podCIDRs: [machine.podCidr] }),
+      ...(machine.taints.length > 0 && { taints: machine.taints }),
     },
     status: nodeStatus(machine, facts, [], now),
   }
@@ -67,7 +71,7 @@ export function nodeStatus(
     'ephemeral-storage': `${Math.floor(facts.diskBytes / 1024)}Ki`,
     'hugepages-1Gi': '0',
     'hugepages-2Mi': '0',
-    pods: MAX_PODS,
+    pods: String(machine.maxPods),
   }
   return {
     capacity: resources,
@@ -77,7 +81,7 @@ export function nodeStatus(
       { type: 'InternalIP', address: machine.address },
       { type: 'Hostname', address: machine.name },
     ],
-    daemonEndpoints: { kubeletEndpoint: { Port: PORTS.kubelet } },
+    daemonEndpoints: { kubeletEndpoint: { Port: machine.port } },
     nodeInfo: {
       machineID: machine.name,
       systemUUID: machine.name,
@@ -85,7 +89,7 @@ export function nodeStatus(
       kernelVersion: facts.kernelVersion,
       osImage: facts.osImage,
       containerRuntimeVersion: 'halab://1',
-      kubeletVersion: KUBELET_VERSION,
+      kubeletVersion: `v${facts.version}`,
       kubeProxyVersion: '',
       operatingSystem: 'linux',
       architecture: facts.architecture,

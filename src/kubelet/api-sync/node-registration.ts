@@ -1,15 +1,15 @@
+import { errorBody } from '../../errors.ts'
 import { isKubeApiError } from '../../kube/index.ts'
 import type { KubeClient, KubeLease, KubeNode } from '../../kube/index.ts'
-import type { Node } from '../../engines/types.ts'
 import type { Journal } from '../logs/journal.ts'
 import type { KubeletTimers } from '../common/limits.ts'
 import { CONTROL_PLANE_LABEL, nodeObject, nodeStatus, statusDiffers } from './node-object.ts'
-import type { NodeFacts } from './node-object.ts'
+import type { Machine, NodeFacts } from './node-object.ts'
 import { backOffMs, repeat, rest } from '../common/repeat.ts'
 import type { LoopContext } from '../common/repeat.ts'
 
 export interface RegistrationContext extends LoopContext {
-  readonly node: Node
+  readonly machine: Machine
   readonly client: KubeClient
   /** Opens a client that may set the role label. The kubelet's own identity may not set it. */
   readonly admin: (() => KubeClient) | undefined
@@ -22,24 +22,25 @@ export interface RegistrationContext extends LoopContext {
 
 /** Creates the Node object, or updates it if it exists from an earlier start. Retries until that succeeds. */
 export async function registerNode(context: RegistrationContext): Promise<KubeNode | null> {
-  const { node, client, signal, activity, journal, timers } = context
-  let told = false
+  const { machine, client, signal, activity, journal, timers } = context
+  let told = ''
   while (!signal.aborted) {
     await activity.whenActive(signal)
     try {
       const registered = await createOrAdopt(context)
-      journal.log(`"Successfully registered node" node="${node.name}"`)
+      journal.log(`"Successfully registered node" node="${machine.name}"`)
       return registered
     } catch (error) {
       if (signal.aborted) return null
-      if (!told) {
+      const { message } = errorBody(error)
+      if (message !== told) {
         const server = `API server="${client.server}"`
         journal.error(
-          `"Unable to register node with API server" node="${node.name}" ${server}`,
+          `"Unable to register node with API server" node="${machine.name}" ${server}`,
           error,
         )
       }
-      told = true
+      told = message
       await rest(timers.registerRetryMs, signal)
     }
   }
@@ -47,16 +48,16 @@ export async function registerNode(context: RegistrationContext): Promise<KubeNo
 }
 
 async function createOrAdopt(context: RegistrationContext): Promise<KubeNode> {
-  const { node, client, facts } = context
-  const wanted = nodeObject(node, facts, new Date())
+  const { machine, client, facts } = context
+  const wanted = nodeObject(machine, facts, new Date())
   try {
     return await client.create('/api/v1/nodes', wanted)
   } catch (error) {
     if (!isKubeApiError(error, 409)) throw error
   }
-  const path = `/api/v1/nodes/${node.name}`
+  const path = `/api/v1/nodes/${machine.name}`
   const held = await client.get<KubeNode>(path)
-  const status = nodeStatus(node, facts, held.status?.conditions ?? [], new Date())
+  const status = nodeStatus(machine, facts, held.status?.conditions ?? [], new Date())
   await client.patch(path, { metadata: { labels: wanted.metadata?.labels } }, 'strategic')
   const adopted = await client.patch<KubeNode>(`${path}/status`, { status }, 'strategic')
   tellChanges(context, held)
@@ -67,19 +68,19 @@ async function createOrAdopt(context: RegistrationContext): Promise<KubeNode> {
  * Writes an Event if the node has rebooted, and one if it was not ready before. `status` is the Node's status in the
  * API before this kubelet updated it.
  */
-function tellChanges({ node, facts, event }: RegistrationContext, { status }: KubeNode): void {
+function tellChanges({ machine, facts, event }: RegistrationContext, { status }: KubeNode): void {
   const bootId = status?.nodeInfo?.bootID
   if (bootId && bootId !== facts.bootId)
-    event('Warning', 'Rebooted', `Node ${node.name} has been rebooted, boot id: ${facts.bootId}`)
+    event('Warning', 'Rebooted', `Node ${machine.name} has been rebooted, boot id: ${facts.bootId}`)
   const ready = status?.conditions?.find(({ type }) => type === 'Ready')
   if (ready && ready.status !== 'True')
-    event('Normal', 'NodeReady', `Node ${node.name} status is now: NodeReady`)
+    event('Normal', 'NodeReady', `Node ${machine.name} status is now: NodeReady`)
 }
 
 /** Sets `node-role.kubernetes.io/control-plane` with an administrator's credentials, as kubeadm does. */
 export async function labelRole(context: RegistrationContext, registered: KubeNode): Promise<void> {
-  const { node, admin } = context
-  if (!admin || node.role !== 'control-plane') return
+  const { machine, admin } = context
+  if (!admin) return
   if (registered.metadata?.labels?.[CONTROL_PLANE_LABEL] !== undefined) return
   const done = new AbortController()
   const signal = AbortSignal.any([context.signal, done.signal])
@@ -88,7 +89,7 @@ export async function labelRole(context: RegistrationContext, registered: KubeNo
     async () => {
       const body = { metadata: { labels: { [CONTROL_PLANE_LABEL]: '' } } }
       await using client = admin()
-      await client.patch(`/api/v1/nodes/${node.name}`, body, 'merge')
+      await client.patch(`/api/v1/nodes/${machine.name}`, body, 'merge')
       done.abort()
       return 0
     },
@@ -101,8 +102,8 @@ export async function labelRole(context: RegistrationContext, registered: KubeNo
  * the last write was 5 min ago.
  */
 export async function keepNodeStatus(context: RegistrationContext): Promise<void> {
-  const { node, client, facts, timers, journal, activity } = context
-  const path = `/api/v1/nodes/${node.name}`
+  const { machine, client, facts, timers, journal, activity } = context
+  const path = `/api/v1/nodes/${machine.name}`
   let reportedAt = performance.now()
   let reportedIn = activity.epoch
   await rest(timers.statusCheckMs, context.signal)
@@ -112,7 +113,7 @@ export async function keepNodeStatus(context: RegistrationContext): Promise<void
       // `resourceVersion: 0` reads from the API server's cache, as kubelets do. The cache answers even when etcd does
       // not.
       const held = await client.get<KubeNode>(path, { resourceVersion: 0 })
-      const status = nodeStatus(node, facts, held.status?.conditions ?? [], new Date())
+      const status = nodeStatus(machine, facts, held.status?.conditions ?? [], new Date())
       // After a freeze, report the status immediately, because the API may still mark the node as not ready.
       const stood = activity.epoch !== reportedIn
       const due = stood || performance.now() - reportedAt >= timers.statusReportMs
@@ -137,14 +138,14 @@ export async function keepLease(
   nodeUid: string,
   recovered: () => void,
 ): Promise<void> {
-  const { node, client, journal, timers } = context
+  const { machine, client, journal, timers } = context
   const path = '/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases'
   let held: KubeLease | null = null
   let failing = false
 
   async function read(): Promise<KubeLease | null> {
     try {
-      return await client.get<KubeLease>(`${path}/${node.name}`)
+      return await client.get<KubeLease>(`${path}/${machine.name}`)
     } catch (error) {
       if (isKubeApiError(error, 404)) return null
       throw error
@@ -154,9 +155,9 @@ export async function keepLease(
     context,
     async () => {
       held ??= await read()
-      const lease = renewed(held, node.name, nodeUid, timers.leaseDurationSeconds)
+      const lease = renewed(held, machine.name, nodeUid, timers.leaseDurationSeconds)
       held = held
-        ? await client.update<KubeLease>(`${path}/${node.name}`, lease)
+        ? await client.update<KubeLease>(`${path}/${machine.name}`, lease)
         : await client.create<KubeLease>(path, lease)
       if (failing) recovered()
       failing = false

@@ -174,3 +174,25 @@ export const WRITE_RETRY_NETWORK_MS = 2_000
 export const TERMINATION_MESSAGE_BYTES = 4096
 export const TERMINATION_LOG_BYTES = 2048
 export const TERMINATION_LOG_LINES = 80
+
+/** Number of symbolic links that are followed in a row. The kubelet's own files need one. */
+export const LINKS_FOLLOWED = 8
+/** Depth to which the fields of the configuration file are read. Its deepest fields are on the fourth level. */
+export const CONFIG_DEPTH = 4
+/** Number of settings without effect that the journal names, so that a large file cannot flood it. */
+export const IGNORED_SETTINGS_NAMED = 40
+/** Shortest period that the configuration can give a timer, because all kubelets of a lab share one process. */
+export const SHORTEST_PERIOD_MS = 500
+
+/** A certificate is replaced at a random time between these shares of its lifetime, as in client-go. */
+export const ROTATION_FROM_SHARE = 0.7
+export const ROTATION_TO_SHARE = 0.9
+/** Longest wait before that time is compared with the clock again. Timers do not run while a laptop sleeps. */
+export const ROTATION_CHECK_MS = 60_000
+/** How long a CertificateSigningRequest may be pending before the kubelet sends a new one, as in client-go. */
+export const SIGNING_WAIT_MS = 900_000
+/** Shortest and longest wait before a certificate is requested again. The longest is that of client-go. */
+export const SIGNING_RETRY_MIN_MS = 500
+export const SIGNING_RETRY_MAX_MS = 32_000
+/** Lifetime of a self-signed serving certificate, as with the real kubelet. */
+export const SELF_SIGNED_DAYS = 365

@@ -12,18 +12,22 @@ import {
   constants,
   fchmodSync,
   fstatSync,
+  lstatSync,
   mkdirSync,
   openSync,
   readSync,
   readlinkSync,
   realpathSync,
+  renameSync,
+  rmSync,
+  symlinkSync,
   writeFileSync,
 } from 'node:fs'
 import { open, readdir, realpath, rmdir, unlink } from 'node:fs/promises'
 import { posix, sep } from 'node:path'
 import type { NodeRuntime } from '../../engines/types.ts'
 import { HalabError } from '../../errors.ts'
-import { SMALL_FILE_MAX_BYTES } from './limits.ts'
+import { LINKS_FOLLOWED, SMALL_FILE_MAX_BYTES } from './limits.ts'
 
 export type NodeFiles = Pick<NodeRuntime, 'path' | 'name'>
 
@@ -145,6 +149,40 @@ export function writeOnNode(
   // Set the mode before the content is written, so that the content is never readable with the wrong mode.
   file.chmod(mode)
   file.write(content)
+}
+
+/**
+ * Returns the path on the node that a symbolic link leads to, or `inNode` if that is not a link. Only the last part of
+ * a path is followed. Throws ENOENT, and the errors of `holdFolder`.
+ */
+export function followLinks(node: NodeFiles, inNode: string): string {
+  let path = inNode
+  for (let followed = 0; followed < LINKS_FOLLOWED; followed += 1) {
+    using folder = holdFolder(node, posix.dirname(path))
+    const entry = `${folder.path}/${posix.basename(path)}`
+    if (!lstatSync(entry).isSymbolicLink()) break
+    path = posix.resolve(posix.dirname(path), readlinkSync(entry))
+  }
+  return path
+}
+
+/** Whether there is anything at this path, or at the path that it links to. */
+export function existsOnNode(node: NodeFiles, inNode: string): boolean {
+  try {
+    followLinks(node, inNode)
+    return true
+  } catch {
+    return false
+  }
+}
+
+/** Makes `inNode` a symbolic link to `target`. A file or link that is there is replaced in one step. */
+export function linkOnNode(node: NodeFiles, inNode: string, target: string): void {
+  using folder = holdFolder(node, posix.dirname(inNode))
+  const link = `${folder.path}/${posix.basename(inNode)}`
+  rmSync(`${link}.new`, { force: true })
+  symlinkSync(target, `${link}.new`)
+  renameSync(`${link}.new`, link)
 }
 
 /**

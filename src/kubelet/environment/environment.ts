@@ -131,11 +131,18 @@ export function expand(text: string, values: Readonly<Record<string, string>>): 
  */
 export function containerArgv(
   container: KubeContainer,
-  image: { readonly entrypoint: readonly string[]; readonly args: readonly string[] },
+  image: {
+    readonly entrypoint: readonly string[]
+    readonly args: readonly string[]
+    readonly aliases?: readonly string[]
+  },
   env: Readonly<Record<string, string>>,
 ): string[] {
-  const command = container.command?.length ? container.command : image.entrypoint
-  const defaults = container.command?.length ? [] : image.args
+  const [first, ...rest] = container.command ?? []
+  // An alias is another name of the image's program, such as its path in the real image.
+  const isOwn = first === undefined || image.aliases?.includes(first)
+  const command = [...(isOwn ? image.entrypoint : [first]), ...rest]
+  const defaults = first === undefined ? image.args : []
   const args = container.args?.length ? container.args : defaults
   return [...command, ...args].map((part) => expand(part, env))
 }

@@ -1,21 +1,25 @@
 /** The files in /etc that a kubelet creates for each Pod: resolv.conf and hosts. */
-import { CLUSTER_DOMAIN } from '../../cluster/facts.ts'
 import type { NodeRuntime, ProcessMount } from '../../engines/types.ts'
 import type { KubePod } from '../../kube/index.ts'
 import { makeFolder, readOnNode, writeOnNode } from '../common/node-files.ts'
 import { hostnameOf } from '../common/pod-name.ts'
-import { podResolvConf } from './resolv-conf.ts'
+import { type ClusterDns, podResolvConf } from './resolv-conf.ts'
 
 /**
  * Writes a Pod's resolv.conf and hosts to the node. Returns the mounts that show them to the Pod's containers in place
  * of the node's own files.
  */
-export function podEtc(node: NodeRuntime, pod: KubePod, address: string): readonly ProcessMount[] {
+export function podEtc(
+  node: NodeRuntime,
+  pod: KubePod,
+  address: string,
+  dns: ClusterDns,
+): readonly ProcessMount[] {
   const folder = `/var/lib/kubelet/pods/${pod.metadata?.uid ?? ''}`
   const files = new Map<string, string>()
-  const resolvConf = podResolvConf(pod, ofNode(node))
+  const resolvConf = podResolvConf(pod, ofNode(node), dns)
   if (resolvConf !== null) files.set('resolv.conf', resolvConf)
-  if (!pod.spec?.hostNetwork) files.set('hosts', podHosts(pod, address))
+  if (!pod.spec?.hostNetwork) files.set('hosts', podHosts(pod, address, dns))
   makeFolder(node, folder)
   const mounts: ProcessMount[] = []
   for (const [name, text] of files) {
@@ -35,11 +39,11 @@ function ofNode(node: NodeRuntime): string {
 }
 
 /** Returns the Pod's hosts file as a kubelet writes it. The file does not contain the names of the nodes. */
-export function podHosts(pod: KubePod, address: string): string {
+export function podHosts(pod: KubePod, address: string, { domain = '' }: ClusterDns): string {
   const { metadata, spec } = pod
   const { subdomain, hostAliases = [] } = spec ?? {}
   const hostname = hostnameOf(pod)
-  const full = subdomain && `${hostname}.${subdomain}.${metadata?.namespace}.svc.${CLUSTER_DOMAIN}`
+  const full = subdomain && `${hostname}.${subdomain}.${metadata?.namespace}.svc.${domain}`
   const aliases = hostAliases.map(({ ip, hostnames = [] }) => `${ip}\t${hostnames.join('\t')}`)
   const lines = [
     '# Kubernetes-managed hosts file.',

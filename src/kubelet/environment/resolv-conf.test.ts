@@ -6,13 +6,22 @@ const NODE = '# of the node\nnameserver 172.30.0.21\nsearch lab.example.\noption
 const CLUSTER =
   'search shop.svc.cluster.local svc.cluster.local cluster.local lab.example\nnameserver 10.96.0.10\noptions ndots:5\n'
 
-const textFor = (spec: Partial<NonNullable<KubePod['spec']>>) =>
-  podResolvConf({ metadata: { namespace: 'shop' }, spec: { containers: [], ...spec } }, NODE)
+const DNS = { servers: ['10.96.0.10'], domain: 'cluster.local' }
+
+const textFor = (spec: Partial<NonNullable<KubePod['spec']>>, dns = DNS) =>
+  podResolvConf({ metadata: { namespace: 'shop' }, spec: { containers: [], ...spec } }, NODE, dns)
 
 test('a Pod asks the cluster’s DNS first, with the search path of its namespace', () => {
   expect(textFor({})).toBe(CLUSTER)
   expect(textFor({ dnsPolicy: 'ClusterFirst' })).toBe(CLUSTER)
   expect(textFor({ dnsPolicy: 'ClusterFirstWithHostNet', hostNetwork: true })).toBe(CLUSTER)
+})
+
+test('the kubelet’s settings name the cluster’s DNS; without one, a Pod gets the node’s', () => {
+  expect(textFor({}, { servers: ['10.1.0.10'], domain: 'k8s' })).toContain(
+    'search shop.svc.k8s svc.k8s k8s lab.example\nnameserver 10.1.0.10\n',
+  )
+  expect(textFor({}, { ...DNS, servers: [] })).toBe(textFor({ dnsPolicy: 'Default' }))
 })
 
 test('a Pod with hostNetwork uses its node’s resolv.conf', () => {

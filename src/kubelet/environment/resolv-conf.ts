@@ -2,8 +2,13 @@
  * A Pod's /etc/resolv.conf, built as the kubelet does:
  * https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/kubelet/network/dns/dns.go
  */
-import { CLUSTER_DNS_ADDRESS, CLUSTER_DOMAIN } from '../../cluster/facts.ts'
 import type { KubePod } from '../../kube/index.ts'
+
+/** The kubelet's settings `clusterDNS` and `clusterDomain`. */
+export interface ClusterDns {
+  readonly servers: readonly string[]
+  readonly domain: string | undefined
+}
 
 interface ResolvConf {
   readonly servers: readonly string[]
@@ -25,14 +30,20 @@ const SEARCH_MAX = 253
  * Returns the text of a Pod's resolv.conf, or null if the Pod uses its node's file unchanged. `ofNode` is the text of
  * the node's file.
  */
-export function podResolvConf({ metadata, spec = { containers: [] } }: KubePod, ofNode: string) {
+export function podResolvConf(
+  { metadata, spec = { containers: [] } }: KubePod,
+  ofNode: string,
+  dns: ClusterDns,
+): string | null {
   const { dnsPolicy = 'ClusterFirst', dnsConfig, hostNetwork } = spec
-  const ofCluster =
+  const wantsCluster =
     dnsPolicy === 'ClusterFirstWithHostNet' || (dnsPolicy === 'ClusterFirst' && !hostNetwork)
+  // Without the address of a cluster DNS, such a Pod gets the node's settings.
+  const ofCluster = wantsCluster && dns.servers.length > 0
   if (!ofCluster && dnsPolicy !== 'None' && hostNetwork && !dnsConfig) return null
   const node = parseResolvConf(ofNode)
   const base = ofCluster
-    ? clusterFirst(metadata?.namespace ?? 'default', node)
+    ? clusterFirst(metadata?.namespace ?? 'default', node, dns)
     : dnsPolicy === 'None'
       ? { servers: [], searches: [], options: new Map<string, string>() }
       : node
@@ -46,11 +57,15 @@ export function podResolvConf({ metadata, spec = { containers: [] } }: KubePod, 
   })
 }
 
-function clusterFirst(namespace: string, { searches }: ResolvConf): ResolvConf {
-  const services = `svc.${CLUSTER_DOMAIN}`
+function clusterFirst(
+  namespace: string,
+  { searches }: ResolvConf,
+  { servers, domain }: ClusterDns,
+): ResolvConf {
+  const own = domain ? [`${namespace}.svc.${domain}`, `svc.${domain}`, domain] : []
   return {
-    servers: [CLUSTER_DNS_ADDRESS],
-    searches: [`${namespace}.${services}`, services, CLUSTER_DOMAIN, ...searches],
+    servers,
+    searches: [...own, ...searches],
     options: new Map([['ndots', '5']]),
   }
 }

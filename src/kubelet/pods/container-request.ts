@@ -11,7 +11,15 @@ import type { ContainerWorkerContext, Role } from './worker-context.ts'
 
 type Context = Pick<
   ContainerWorkerContext,
-  'node' | 'runtime' | 'objects' | 'services' | 'allocatable' | 'source' | 'identity' | 'pod'
+  | 'node'
+  | 'runtime'
+  | 'objects'
+  | 'services'
+  | 'allocatable'
+  | 'dns'
+  | 'source'
+  | 'identity'
+  | 'pod'
 >
 
 /** Builds the request. Throws the real kubelet's message if an object that the container refers to is missing. */
@@ -31,12 +39,12 @@ export async function containerRequest(
     {
       objects: context.objects,
       services: await context.services.variables(pod, source),
-      place: { nodeName: node.name, hostIP: node.address, podIP: address },
+      place: { nodeName: pod.spec?.nodeName ?? node.name, hostIP: node.address, podIP: address },
       allocatable: context.allocatable,
     },
     program?.env,
   )
-  const etc = program ? podEtc(node, pod, address) : []
+  const etc = program ? podEtc(node, pod, address, context.dns) : []
   // A container with `hostNetwork` uses the node's own files, so that it starts faster. Such a container has no
   // termination file, so its termination message can only come from its log.
   const isApart = !pod.spec?.hostNetwork

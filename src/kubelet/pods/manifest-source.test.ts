@@ -22,6 +22,8 @@ async function watched() {
   const journal = openJournal(node)
   const source = await watchManifests({
     node,
+    nodeName: node.name,
+    folder: MANIFESTS,
     activity: nodeActivity(node),
     journal,
     rescanMs: 60_000,

@@ -1,7 +1,6 @@
 import { watch } from 'node:fs'
 import type { FSWatcher } from 'node:fs'
 import { readdir, stat } from 'node:fs/promises'
-import { MANIFESTS } from '../../cluster/facts.ts'
 import type { NodeRuntime } from '../../engines/types.ts'
 import type { KubePod } from '../../kube/index.ts'
 import type { Activity } from '../common/activity.ts'
@@ -17,10 +16,13 @@ export interface ManifestSource extends Disposable {
 }
 export interface ManifestSourceOptions {
   readonly node: NodeRuntime
+  readonly nodeName: string
+  /** The kubelet's `staticPodPath`. */
+  readonly folder: string
   readonly activity: Activity
   readonly journal: Journal
   readonly rescanMs: number
-  /** Called after every change with all static Pods that should exist. The keys are the Pods' uids. */
+  /** Called after the first scan and after every change, with all static Pods that should exist. The keys are the Pods' uids. */
   readonly onPods: (pods: ReadonlyMap<string, KubePod>) => void
 }
 
@@ -37,29 +39,33 @@ interface ManifestFile {
 
 /** Watches a node's folder of static Pods. Resolves after the first scan. */
 export async function watchManifests(options: ManifestSourceOptions): Promise<ManifestSource> {
-  const { node, activity, journal, onPods } = options
+  const { node, nodeName, folder, activity, journal, onPods } = options
   const files = new Map<string, ManifestFile>()
   const closing = new AbortController()
   let watcher: FSWatcher | null = null
   let watched = ''
   let quiet: NodeJS.Timeout | null = null
   let scanning: Promise<void> | null = null
-  let published = ''
+  let published: string | undefined
   let publishedUids: ReadonlySet<string> = new Set()
   let ignored: ReadonlySet<string> = new Set()
 
-  makeFolder(node, MANIFESTS)
+  try {
+    makeFolder(node, folder)
+  } catch {
+    // The folder is made only so that it can be watched at once. The scans report what is wrong with it.
+  }
 
   /**
    * Watches the folder again if it was replaced. Inotify watches a folder and not its name, so a new folder of the same
    * name needs a new watch.
    */
   async function rewatch(): Promise<void> {
-    const folder = await folderOnNode(node, MANIFESTS)
-    const identity = `${folder} ${(await stat(folder)).ino}`
+    const outside = await folderOnNode(node, folder)
+    const identity = `${outside} ${(await stat(outside)).ino}`
     if (identity === watched && watcher) return
     watcher?.close()
-    watcher = watch(folder, () => scanSoon(MANIFEST_QUIET_MS))
+    watcher = watch(outside, () => scanSoon(MANIFEST_QUIET_MS))
     watcher.on('error', () => {
       watcher = null
     })
@@ -76,7 +82,7 @@ export async function watchManifests(options: ManifestSourceOptions): Promise<Ma
 
   function rescan(): Promise<void> {
     scanning = (scanning ?? Promise.resolve()).then(scan).catch((error: unknown) => {
-      journal.error(`"Unable to read manifest folder" path="${MANIFESTS}"`, error)
+      journal.error(`"Unable to read manifest folder" path="${folder}"`, error)
     })
     return scanning
   }
@@ -87,7 +93,7 @@ export async function watchManifests(options: ManifestSourceOptions): Promise<Ma
     let names: string[] = []
     try {
       await rewatch().catch(refusedToWatch)
-      names = (await readdir(await folderOnNode(node, MANIFESTS))).filter(isManifestName).sort()
+      names = (await readdir(await folderOnNode(node, folder))).filter(isManifestName).sort()
     } catch (error) {
       // Without the folder there are no static Pods, as with the real kubelet. Any other error is reported.
       if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error
@@ -100,7 +106,7 @@ export async function watchManifests(options: ManifestSourceOptions): Promise<Ma
   }
 
   function readManifest(name: string, present: Set<string>): void {
-    const path = `${MANIFESTS}/${name}`
+    const path = `${folder}/${name}`
     let text: string
     try {
       text = readOnNode(node, path)
@@ -122,7 +128,7 @@ export async function watchManifests(options: ManifestSourceOptions): Promise<Ma
       return
     }
     try {
-      const pod = staticPod(text, path, node.name)
+      const pod = staticPod(text, path, nodeName)
       files.set(name, { text, pod, missingSince: null, brokenSince: null })
     } catch (error) {
       journal.error(`"Can't process manifest file" path="${path}"`, error)
@@ -180,7 +186,7 @@ export async function watchManifests(options: ManifestSourceOptions): Promise<Ma
     const lines = [...files].flatMap(([name, { pod }]) => {
       const other = pod && used.get(nameOf(pod))
       if (!other || other === name) return []
-      return `pod="${nameOf(pod)}" using="${MANIFESTS}/${other}" ignoring="${MANIFESTS}/${name}"`
+      return `pod="${nameOf(pod)}" using="${folder}/${other}" ignoring="${folder}/${name}"`
     })
     for (const line of lines.filter((each) => !ignored.has(each)))
       journal.error(

@@ -3,6 +3,7 @@ import type { Node } from '../../engines/types.ts'
 import type { KubePod } from '../../kube/index.ts'
 import type { ContainerRuntime } from '../runtime/container-runtime.ts'
 import type { Journal } from '../logs/journal.ts'
+import type { ClusterDns } from '../environment/resolv-conf.ts'
 import type { Services } from '../environment/services.ts'
 import type { Allocatable } from '../environment/downward.ts'
 import type { ApiObjects, Volumes } from '../volumes/index.ts'
@@ -16,6 +17,7 @@ export interface WorkerContext {
   readonly objects: ApiObjects
   readonly services: Services
   readonly allocatable: Allocatable
+  readonly dns: ClusterDns
   readonly runtime: ContainerRuntime
   readonly journal: Journal
   /** Called when a Pod's status may have changed. */

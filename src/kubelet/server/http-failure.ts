@@ -2,9 +2,10 @@ import type { Socket } from 'node:net'
 import { TLSSocket } from 'node:tls'
 
 /**
- * Groups whose members may use a kubelet's port. Only API servers are in them. The certificates of all nodes come from
- * the same CA, so a valid certificate alone is not enough.
+ * The API servers' user and the administrators' groups, which kubeadm allows to use a kubelet's port. The certificates
+ * of all nodes come from the same CA, so a valid certificate alone is not enough.
  */
+const CLIENT_USER = 'kube-apiserver-kubelet-client'
 const CLIENT_GROUPS = new Set(['system:masters', 'kubeadm:cluster-admins'])
 
 /** An error whose status and message are sent to the client. */
@@ -18,12 +19,14 @@ export class HttpFailure extends Error {
 
 /**
  * Checks the client's certificate. Throws HttpFailure 401 if the client has no certificate from the cluster's CA, and
- * HttpFailure 403 if its group is not allowed.
+ * HttpFailure 403 if neither its user nor one of its groups is allowed.
  */
 export function authorize(socket: Socket): void {
   if (!(socket instanceof TLSSocket && socket.authorized))
     throw new HttpFailure(401, 'Unauthorized')
-  const organisation: unknown = socket.getPeerCertificate().subject?.O
+  const { subject } = socket.getPeerCertificate()
+  if (subject?.CN === CLIENT_USER) return
+  const organisation: unknown = subject?.O
   const groups = Array.isArray(organisation) ? (organisation as unknown[]) : [organisation]
   if (groups.some((group) => CLIENT_GROUPS.has(String(group)))) return
   throw new HttpFailure(403, 'Forbidden')

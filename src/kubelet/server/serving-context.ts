@@ -1,6 +1,7 @@
 import type { Node } from '../../engines/types.ts'
 import type { KubePod } from '../../kube/index.ts'
 import type { ContainerRuntime } from '../runtime/container-runtime.ts'
+import type { Listen } from './listen.ts'
 import type { TokenReviews } from './token-review.ts'
 import type { Meter } from '../usage/index.ts'
 
@@ -8,7 +9,10 @@ export interface ServingContext {
   readonly node: Node
   readonly runtime: ContainerRuntime
   readonly identity: ServingIdentity
+  readonly listen: Listen
   readonly socketPath: string
+  /** The configuration that is in effect, for `/configz`. */
+  readonly config: object
   readonly reviews: TokenReviews
   readonly meter: Meter
   /** Memory of the whole machine, in bytes. */
@@ -20,9 +24,9 @@ export interface ServingContext {
 }
 
 export interface ServingIdentity {
-  /** Certificate of the server, in PEM. */
-  readonly cert: string
-  readonly key: string
-  /** Certificate of the CA whose clients may connect. */
-  readonly ca: string
+  /** Certificate of the server, in PEM. Without one, each TLS handshake fails. */
+  readonly cert?: string
+  readonly key?: string
+  /** Certificates of the CAs whose clients may connect. */
+  readonly ca: string[]
 }

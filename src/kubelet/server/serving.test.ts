@@ -43,7 +43,9 @@ beforeEach(async () => {
   serving = await serveKubelet({
     node: { ...node, expose },
     runtime,
-    identity: { ...own, ca: authority.pem.cert },
+    identity: { ...own, ca: [authority.pem.cert] },
+    listen: { address: '0.0.0.0', port: 10250 },
+    config: { staticPodPath: '/etc/kubernetes/manifests' },
     socketPath,
     reviews: { mayRead: async (token, what) => (what === 'proxy' && REVIEWS[token]) || 'unknown' },
     meter: createMeter(node, runtime),
@@ -137,5 +139,15 @@ test.each([
 ])('without a certificate, a request for /pods with "%s" gets %i', async (header, status) => {
   const client = tls.connect({ path: socketPath, rejectUnauthorized: false })
   client.write(`GET /pods HTTP/1.1\r\nHost: w-1\r\n${header}\r\nConnection: close\r\n\r\n`)
+  expect(await text(client)).toMatch(`HTTP/1.1 ${status} `)
+})
+
+test.each([
+  ['kube-apiserver-kubelet-client', 200],
+  ['system:node:w-2', 403],
+])('the certificate of %s, which has no group, gets %i', async (commonName, status) => {
+  const pair = await authority.issue({ commonName, usages: ['client'] })
+  const client = tls.connect({ path: socketPath, ...pair, rejectUnauthorized: false })
+  client.write('GET /pods HTTP/1.1\r\nHost: w-1\r\nConnection: close\r\n\r\n')
   expect(await text(client)).toMatch(`HTTP/1.1 ${status} `)
 })

@@ -1,29 +1,31 @@
 import { createServer } from 'node:https'
 import type { IncomingMessage, ServerResponse } from 'node:http'
-import { rm } from 'node:fs/promises'
-import type { Socket } from 'node:net'
 import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
-import { PORTS } from '../../cluster/facts.ts'
-import { kubeletSettings } from '../../cluster/kubelet-config.ts'
+import type { PemPair } from '../../cluster/index.ts'
 import { errorBody } from '../../errors.ts'
 import type { KubePod } from '../../kube/index.ts'
 import { chosenLog } from './chosen-log.ts'
 import { logPath } from '../runtime/container-runtime.ts'
 import { containerStatusOf } from '../pods/container-status.ts'
 import { HttpFailure, failureStatus } from './http-failure.ts'
+import { listenOn } from './listen.ts'
 import { authorizeReading, metricsEndpoint } from './metrics-endpoints.ts'
 import { readLog } from '../logs/log-reader.ts'
 import type { LogRequest } from '../logs/log-reader.ts'
 import { containerOf, refuse, simulatedWords, upgrade } from './streaming.ts'
 import type { ServingContext } from './serving-context.ts'
 
+export interface KubeletServer extends AsyncDisposable {
+  /** Uses this certificate for all new connections. */
+  readonly useCertificate: (pair: PemPair) => void
+}
+
 /**
  * Serves a node's kubelet port on a Unix socket. Resolves once connections to the node's port arrive at that socket.
  */
-export async function serveKubelet(context: ServingContext): Promise<AsyncDisposable> {
-  const { identity, socketPath, node } = context
-  await rm(socketPath, { force: true })
+export async function serveKubelet(context: ServingContext): Promise<KubeletServer> {
+  const { identity, listen, socketPath, node } = context
   const server = createServer(
     // Clients without a certificate are accepted, because they may have a token.
     { ...identity, requestCert: true, rejectUnauthorized: false },
@@ -40,33 +42,13 @@ export async function serveKubelet(context: ServingContext): Promise<AsyncDispos
     }
   })
   server.on('tlsClientError', (_error, socket) => socket.destroy())
-  // `close` waits for all connections. But an HTTP server cannot close connections that were upgraded or are still in
-  // the TLS handshake, so they are closed separately.
-  const sockets = new Set<Socket>()
-  server.on('connection', (socket: Socket) => {
-    sockets.add(socket)
-    socket.once('close', () => sockets.delete(socket))
-  })
-  await new Promise<void>((resolve, reject) => {
-    server.once('error', reject)
-    server.listen(socketPath, resolve)
-  })
-  const open = new AbortController()
-  const close = async () => {
-    open.abort()
-    const closed = new Promise((resolve) => server.close(resolve))
-    for (const socket of sockets) socket.destroy()
-    await closed
-    await rm(socketPath, { force: true })
+  const listening = await listenOn(node, listen, server, socketPath)
+  return {
+    useCertificate: (pair) => server.setSecureContext({ ...identity, ...pair }),
+    [Symbol.asyncDispose]: async () => listening[Symbol.asyncDispose](),
   }
-  try {
-    await node.expose(PORTS.kubelet, socketPath, { signal: open.signal })
-  } catch (error) {
-    await close()
-    throw error
-  }
-  return { [Symbol.asyncDispose]: close }
 }
+
 function fail(response: ServerResponse, error: unknown): void {
   if (response.headersSent) {
     response.destroy()
@@ -102,7 +84,7 @@ async function answer(
         items: context.pods(),
       })
     case 'configz':
-      return sendJson(response, 200, { kubeletconfig: kubeletSettings() })
+      return sendJson(response, 200, { kubeletconfig: context.config })
     case 'containerLogs':
       return sendLog(context, names, url.searchParams, response)
     case 'exec':

@@ -20,6 +20,9 @@ export interface TokenReviews {
   mayRead(token: string, subresource: string): Promise<Review>
 }
 
+/** For a kubelet without webhook authentication, which accepts no token. */
+export const NO_TOKENS: TokenReviews = { mayRead: async () => 'unknown' }
+
 export function createTokenReviews(client: KubeClient, nodeName: string): TokenReviews {
   const known = new Map<string, { readonly until: number; readonly review: Review }>()
 

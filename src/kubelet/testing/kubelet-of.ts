@@ -1,7 +1,21 @@
+import { posix } from 'node:path'
+import { KUBELET_CONFIG, KUBELET_KUBECONFIG, KUBELET_PKI, PKI } from '../../cluster/facts.ts'
+import { kubeconfig } from '../../cluster/kubeconfig.ts'
+import { KUBELET_CONFIGURATION } from '../../cluster/kubelet-config.ts'
+import { yamlOf } from '../../cluster/yaml.ts'
+import { makeFolder, type NodeFiles, writeOnNode } from '../common/node-files.ts'
 import type { ContainerRuntime, Kubelet } from '../index.ts'
 import { startKubelet } from '../index.ts'
 import type { ControlPlane } from './control-plane.ts'
 import type { FakeNode } from './fake-node.ts'
+
+/** Writes files on a node, by path, with their folders. */
+export function placeOn(node: NodeFiles, files: Readonly<Record<string, string>>): void {
+  for (const [path, content] of Object.entries(files)) {
+    makeFolder(node, posix.dirname(path))
+    writeOnNode(node, path, { content, mode: 0o600 })
+  }
+}
 
 /** Starts a kubelet on a fake node, with certificates from the control plane's CA and short timers. */
 export async function kubeletOf(
@@ -16,13 +30,20 @@ export async function kubeletOf(
     plane.authority.issue({ ...identity, usages: ['server'], addresses: [node.address] }),
   ])
   const ca = plane.authority.pem.cert
+  const server = `https://${plane.host}:${plane.port}`
+  placeOn(node, {
+    [KUBELET_CONFIG]: yamlOf({ ...KUBELET_CONFIGURATION, rotateCertificates: false }),
+    [KUBELET_KUBECONFIG]: kubeconfig(server, ca, identity.commonName, client),
+    [`${PKI}/ca.crt`]: ca,
+    [`${KUBELET_PKI}/kubelet.crt`]: serving.cert,
+    [`${KUBELET_PKI}/kubelet.key`]: serving.key,
+  })
   return startKubelet({
     node,
     runtime,
-    api: { host: plane.host, port: plane.port, ca, ...client },
-    serving: { ...serving, ca },
+    flags: [`--config=${KUBELET_CONFIG}`, `--kubeconfig=${KUBELET_KUBECONFIG}`],
+    preset: { certificate: client.cert, admin: plane.openAdmin },
     socketDir,
-    admin: plane.openAdmin,
     timers: {
       statusCheckMs: 500,
       leaseRenewMs: 300,

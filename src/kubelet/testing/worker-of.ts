@@ -1,3 +1,4 @@
+import { CLUSTER_DNS_ADDRESS, CLUSTER_DOMAIN } from '../../cluster/facts.ts'
 import type { KubePod } from '../../kube/index.ts'
 import { createContainerRuntime } from '../runtime/container-runtime.ts'
 import type { ImageTable } from '../runtime/images.ts'
@@ -31,6 +32,7 @@ export function workerOf(
     },
     services: { follow: () => undefined, variables: async () => ({}) },
     allocatable: { cpus: 1, memoryBytes: 1 << 30 },
+    dns: { servers: [CLUSTER_DNS_ADDRESS], domain: CLUSTER_DOMAIN },
     runtime: createContainerRuntime(node, shell),
     journal: openJournal(node),
     statusChanged: () => undefined,
