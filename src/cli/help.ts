@@ -62,8 +62,9 @@ The same command continues the same seat.`
 
 export const SETS_HELP = `
 If you name no set, the programs that every lab needs are installed. The sets have programs that only
-some labs need: coredns, metrics-server, knative, helm, prometheus, kind. \`halab up\` also installs
-those that its lab needs.`
+some labs need: kubeadm, coredns, metrics-server, knative, helm, prometheus, kind, and
+kubernetes-previous, a second Kubernetes for the lab about upgrades, which takes as long as the
+first. \`halab up\` also installs those that its lab needs.`
 
 export const FAULT_HELP = `
 Examples:

@@ -1,4 +1,5 @@
 /** What it takes to download or build each program. Only estimates of the remaining time depend on these figures. */
+import { counted } from '../words.ts'
 import { programSets } from './versions.ts'
 
 export interface Cost {
@@ -22,6 +23,8 @@ const COSTS: Readonly<Record<string, Cost>> = {
   etcd: { megabytes: 10, buildSeconds: 30, packages: 321 },
   etcdctl: { megabytes: 7, buildSeconds: 2, packages: 29 },
   etcdutl: { megabytes: 7, buildSeconds: 1, packages: 3 },
+  crictl: { megabytes: 20, buildSeconds: 15, packages: 70 },
+  kubeadm: { megabytes: 75, buildSeconds: 14, packages: 130 },
   coredns: { megabytes: 22, buildSeconds: 156, packages: 1069 },
   kind: { megabytes: 11, buildSeconds: 8, packages: 81 },
 }
@@ -38,6 +41,14 @@ export function costOf(program: string): Cost {
     ({ binaries }) => Object.keys(binaries)[0] === program,
   )
   return COSTS[program] ?? (isFirst ? FIRST_OF_SET : LATER)
+}
+
+/** What it takes to install these programs, in words. */
+export function costWords(programs: readonly string[]): string {
+  const costs = programs.map(costOf)
+  const megabytes = costs.reduce((sum, cost) => sum + cost.megabytes, 0)
+  const minutes = Math.ceil(costs.reduce((sum, cost) => sum + cost.buildSeconds, 0) / 60)
+  return `a download of ${megabytes} MB, or a build of about ${counted(minutes, 'minute')} on ${MEASURED_CORES} cores`
 }
 
 /** The part of a build in which Go compiles. It links the program in the rest, and prints nothing about that. */

@@ -1,14 +1,20 @@
+import { setsToInstall, type ProgramSet } from '../wire/addons.ts'
 import { fine, wrong, type Finding } from './finding.ts'
 import { gigabytes } from './go-build.ts'
 import { BINARIES_BYTES, COLD_BUILD_BYTES } from './limits.ts'
 import type { Machine } from './machine.ts'
 import { binaryNames } from './versions.ts'
 
+/** Each of these sets has one program. */
+const isOfEveryLab = (set: ProgramSet): boolean => setsToInstall([]).includes(set)
+
 /** Checks that the programs are installed, or that there is a way to get them. */
 export async function checkBinaries(machine: Machine): Promise<Finding> {
-  const missing = await machine.missingBinaries()
-  if (missing.length === 0) return fine(`All ${binaryNames.length} programs are in the cache`)
-  const what = `${missing.length} of ${binaryNames.length} programs are not installed yet`
+  const sets = (await machine.missingSets()).filter(isOfEveryLab)
+  const missing = [...(await machine.missingBinaries()), ...sets]
+  const total = binaryNames.length + setsToInstall([]).length
+  if (missing.length === 0) return fine(`All ${total} programs are in the cache`)
+  const what = `${missing.length} of ${total} programs are not installed yet`
   const offline = await machine.downloadProblem()
   const now = 'halab toolchain installs them now; otherwise the first lab does.'
   if (offline === null) return fine(`${what}; they can be downloaded`, now)
@@ -25,7 +31,7 @@ export async function checkBinaries(machine: Machine): Promise<Finding> {
  * lab that needs a program installs it.
  */
 export async function checkExtraPrograms(machine: Machine): Promise<Finding> {
-  const missing = await machine.missingSets()
+  const missing = (await machine.missingSets()).filter((set) => !isOfEveryLab(set))
   if (missing.length === 0)
     return fine('The programs that only some labs need are in the cache, too')
   return fine(

@@ -120,7 +120,7 @@ export async function goBuild(go: Go, options: BuildOptions): Promise<void> {
 }
 
 /**
- * Returns the folder of a project's module on this machine, and downloads the module if necessary. Throws
+ * Returns the zip file of a project's module on this machine, and downloads the module if necessary. Throws
  * `build-failed`.
  */
 export async function goModule(
@@ -133,7 +133,7 @@ export async function goModule(
       env: goEnvironment(),
       ...(signal && { signal }),
     })
-    return (JSON.parse(stdout) as { Dir: string }).Dir
+    return (JSON.parse(stdout) as { Zip: string }).Zip
   } catch (error) {
     signal?.throwIfAborted()
     throw buildFailed(module, errorBody(error).message.split('\n'))

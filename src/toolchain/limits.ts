@@ -98,3 +98,6 @@ export const ROOT_LAB_IDS = {
   ],
   least: 1000,
 } as const
+
+/** The most that a Go module may contain, because it is unpacked in memory. Go has the same limit. */
+export const MODULE_MAX_BYTES = 500 * 2 ** 20

@@ -1,9 +1,11 @@
-/** The installed programs that the server of a class offers to the learners' own machines. */
+/** The installed programs, and the Go modules with their files, that the server of a class offers to the learners' own machines. */
+import { existsSync } from 'node:fs'
 import { stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { OfferedProgram } from '../wire/class-api.ts'
 import { isThere, toolchainPlaces } from './bin-dir.ts'
 import { sha256Of } from './download.ts'
+import { archiveName, archivePath } from './module-archive.ts'
 import { readProvenance } from './provenance.ts'
 import {
   programSets,
@@ -39,24 +41,24 @@ export function createOffer(
   return async () => {
     const found: InstalledProgram[] = []
     for (const group of groups) {
-      const { bin, provenance } = toolchainPlaces(cache, group)
-      const recorded = await readProvenance(provenance)
+      const places = toolchainPlaces(cache, group)
+      const recorded = await readProvenance(places.provenance)
       for (const upstream of group.filter((each) => systemOf(each) === 'linux')) {
-        for (const name of Object.keys(upstream.binaries)) {
-          const path = join(bin, name)
-          // A distribution's program has another version, and needs the libraries of that distribution.
-          if (!(await isThere(path)) || recorded[name]?.from === 'package') continue
+        const offer = async (name: string, path: string): Promise<void> => {
           const file = await stat(path)
           const { version } = upstream
           const sha256 = await sumOf(path, file)
-          found.push({
-            name: uniqueName(upstream, name),
-            version,
-            arch: thisArch(),
-            size: file.size,
-            sha256,
-            path,
-          })
+          found.push({ name, version, arch: thisArch(), size: file.size, sha256, path })
+        }
+        for (const name of Object.keys(upstream.binaries)) {
+          const path = join(places.bin, name)
+          // A distribution's program has another version, and needs the libraries of that distribution.
+          if (!(await isThere(path)) || recorded[name]?.from === 'package') continue
+          await offer(uniqueName(upstream, name), path)
+        }
+        for (const { module } of upstream.files ?? []) {
+          const path = archivePath(places, module)
+          if (existsSync(path)) await offer(archiveName(module), path)
         }
       }
     }

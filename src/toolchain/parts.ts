@@ -42,7 +42,7 @@ export const partsOfMachine: Parts = {
     for (const name of projects.flatMap(({ binaries }) => Object.keys(binaries)))
       pieces.push({ name, kind: 'program', isThere: await isThere(join(places.bin, name)) })
     if (projects.some(({ files }) => files)) {
-      const name = `manifests of ${part}`
+      const name = `${part === 'crictl' ? 'protocol' : 'manifests'} of ${part}`
       pieces.push({ name, kind: 'manifests', isThere: await hasFiles(projects, places) })
     }
     return pieces

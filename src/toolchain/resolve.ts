@@ -15,6 +15,7 @@ import {
   toolchainPlaces,
   type ToolchainPlaces,
 } from './bin-dir.ts'
+import { costWords } from './costs.ts'
 import { holdLock } from './flock.ts'
 import { buildFromSource } from './from-build.ts'
 import { copyFromClass, type ProgramSource } from './from-class.ts'
@@ -94,6 +95,9 @@ export async function resolveToolchain(options: ResolveOptions = {}): Promise<re
     },
   }
   let wanted = await missing(need, places, build)
+  for (const { name, version, isSecondVersion } of all)
+    if (isSecondVersion && wanted.length > 0)
+      note(onProgress, `${name} is a second Kubernetes, ${version}: ${costWords(wanted)}.`)
   let why: readonly string[] = []
   if (!build) {
     // Programs on the PATH and in the distribution's packages are for this machine's architecture.
@@ -109,7 +113,7 @@ export async function resolveToolchain(options: ResolveOptions = {}): Promise<re
     wanted = await missing(need, places, build)
   }
   if (wanted.length > 0) await buildFromSource(wanted, why, acquisition)
-  if (!(await hasFiles(all, places))) await fetchFiles(acquisition)
+  if (!(await hasFiles(all, places))) await fetchFiles(acquisition, options.source)
   await dropUnused(cache)
   return await results(need, all, places, origins)
 }

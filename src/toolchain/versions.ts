@@ -17,8 +17,8 @@ export interface Upstream {
   readonly module?: string
   /** Set if the Go module uses the same versions of libraries as the one in this folder, to shorten its build. */
   readonly librariesOf?: string
-  /** True if another project has programs with the same names. */
-  readonly sharesNames?: boolean
+  /** True for another version of programs that every lab has. They have the same names. */
+  readonly isSecondVersion?: boolean
   /** True if the programs run on the user's machine instead of a lab's nodes. That machine does not always run Linux. */
   readonly onHost?: boolean
   /** The Go package from which each program is built, by the program's name. */
@@ -68,7 +68,7 @@ export const programSets: Readonly<Record<ProgramSet, Upstream>> = {
   kind: { name: 'kind', ...table.kind },
   'kubernetes-previous': {
     name: 'kubernetes-previous',
-    sharesNames: true,
+    isSecondVersion: true,
     ...table.kubernetes,
     binaries: { ...table.kubernetes.binaries, ...table.kubeadm.binaries },
     ...table['kubernetes-previous'],
@@ -91,8 +91,8 @@ export function upstreamOf(binary: string, all: readonly Upstream[] = upstreams)
 }
 
 /** A name for a program that no program of another project has. */
-export function uniqueName({ sharesNames, version }: Upstream, binary: string): string {
-  return sharesNames ? `${binary}-${version}` : binary
+export function uniqueName({ isSecondVersion, name }: Upstream, binary: string): string {
+  return isSecondVersion ? `${name}-${binary}` : binary
 }
 
 /** The operating system that the programs are built for, as Go names it. */

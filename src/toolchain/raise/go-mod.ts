@@ -1,6 +1,6 @@
 /** Rewrites the go.mod of a folder in `toolchain/` for a new version of its project. */
 
-const REQUIREMENTS = /^(require|replace) (\([^)]*\)|.*)\n*/gm
+const REQUIREMENTS = /^(require|replace|exclude) (\([^)]*\)|.*)\n*/gm
 /** A library that Kubernetes keeps in its own tree. It is published as a module of its own, with the major version 0. */
 const STAGED = /^\s*(k8s\.io\/\S+) => \.\/staging\//gm
 

@@ -7,15 +7,20 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { errorBody } from '../../errors.ts'
 import { checkoutDir } from '../../paths.ts'
+import { moduleFolder } from '../go-build.ts'
 import { moduleVersion, programSets, upstreams, type Upstream } from '../versions.ts'
 import { startAgain, toolsOf } from './go-mod.ts'
+import { sameLibraries } from './libraries.ts'
 
-const PROJECTS = [...upstreams, ...Object.values(programSets)]
+/** kubeadm is left out, because it has the module and the version of Kubernetes. */
+const PROJECTS = [...upstreams, ...Object.values(programSets)].filter(
+  ({ name }) => name !== 'kubeadm',
+)
 const USAGE = `usage: npm run raise -- PROJECT=VERSION…
 Projects: ${PROJECTS.map(({ name, version }) => `${name}=${version}`).join(' ')}`
 
-function raiseModule({ name }: Upstream, version: string): void {
-  const cwd = join(checkoutDir, 'toolchain', name)
+function raiseModule(project: Upstream, version: string): void {
+  const cwd = moduleFolder(project)
   const go = (...argv: string[]): string =>
     execFileSync('go', argv, { cwd, encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] }).trim()
   const [modFile, sumFile] = [join(cwd, 'go.mod'), join(cwd, 'go.sum')]
@@ -23,9 +28,15 @@ function raiseModule({ name }: Upstream, version: string): void {
   const tools = toolsOf(ours)
   const module = go('list', '-find', '-f', '{{.Module.Path}}', ...tools.slice(0, 1))
   const theirs = readFileSync(go('list', '-m', '-f', '{{.GoMod}}', `${module}@v${version}`), 'utf8')
+  const model = PROJECTS.find(({ name }) => name === project.librariesOf)
+  const libraries = model
+    ? sameLibraries(theirs, readFileSync(join(moduleFolder(model), 'go.mod'), 'utf8'))
+    : ''
   try {
-    writeFileSync(modFile, startAgain(ours, theirs, version))
-    go('get', ...tools.map((tool) => `${tool}@v${version}`))
+    writeFileSync(modFile, startAgain(ours, theirs, version) + libraries)
+    // `go get` would raise the libraries to the versions that the project asks for.
+    if (model) go('mod', 'edit', `-require=${module}@v${version}`)
+    else go('get', ...tools.map((tool) => `${tool}@v${version}`))
     go('mod', 'tidy')
   } catch (error) {
     writeFileSync(modFile, ours)
@@ -65,6 +76,10 @@ function main(words: readonly string[]): number {
       raiseModule(project, moduleVersion(project, version))
       raiseTable(project, version)
       showMentions(project)
+      for (const other of PROJECTS.filter(({ librariesOf }) => librariesOf === project.name))
+        console.log(
+          `\nNow run this, so that ${other.name} gets the new libraries: npm run raise -- ${other.name}=${other.version}`,
+        )
     } catch (error) {
       console.error(`${project.name} stays at ${project.version}: ${errorBody(error).message}`)
       status = 1
