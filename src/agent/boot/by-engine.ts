@@ -4,6 +4,7 @@ import { namespacesEngine } from '../../engines/namespaces/index.ts'
 import { paths } from '../../engines/namespaces/paths.ts'
 import type { EngineIo } from '../../engines/types.ts'
 import type { ClusterSpec } from '../../cluster/index.ts'
+import { releaseOf } from '../../cluster/releases.ts'
 import type { ClusterStart, LabSpec } from '../../grading/index.ts'
 import type { Addon } from '../../wire/addons.ts'
 import type { EngineName } from '../../wire/lab.ts'
@@ -28,7 +29,8 @@ export interface BootRequest {
 /** The part of a boot request that follows from the lab's definition. */
 export function requestFor(lab: LabSpec): Pick<BootRequest, 'spec' | 'begins' | 'addons'> {
   const { topology, timers, cluster = 'running', addons = [] } = lab
-  return { spec: { topology, ...(timers && { timers }) }, begins: cluster, addons }
+  const spec = { topology, release: releaseOf(addons), ...(timers && { timers }) }
+  return { spec, begins: cluster, addons }
 }
 
 export interface Booter {
