@@ -5,7 +5,7 @@ import { createAuthority, type PemPair } from '../../cluster/certificates.ts'
 import { KUBELET_KUBECONFIG } from '../../cluster/facts.ts'
 import { kubeconfig } from '../../cluster/kubeconfig.ts'
 import { createFakeNode, type FakeNode } from '../testing/fake-node.ts'
-import { placeOn } from '../testing/kubelet-of.ts'
+import { placeOn, tokenKubeconfig } from '../testing/kubelet-of.ts'
 import { readKubeconfig } from './kubeconfig.ts'
 
 const CLIENT = '/etc/kubernetes/client.pem'
@@ -44,7 +44,7 @@ test('another server and embedded certificates are used', () => {
 })
 
 test('a user may have a token', () => {
-  const content = text.replace(/client-certificate: .*\n.*/, 'token: abcdef.0123456789abcdef')
+  const content = tokenKubeconfig('https://lb:6443', ca, 'abcdef.0123456789abcdef')
   expect(read(content).credentials).toEqual({ token: 'abcdef.0123456789abcdef' })
 })
 

@@ -3,7 +3,7 @@
  * with dots. https://kubernetes.io/docs/reference/config-api/kubelet-config.v1beta1/
  */
 import { z } from 'zod'
-import { PORTS } from '../../cluster/facts.ts'
+import { PORTS, RUNTIME_ENDPOINT } from '../../cluster/facts.ts'
 import { CONFIG_DEPTH, LONGEST_TIMER_MS, SHORTEST_PERIOD_MS } from '../common/limits.ts'
 import { badSetting } from '../common/setting-files.ts'
 
@@ -31,7 +31,7 @@ const Config = z.object({
   'authentication.x509.clientCAFile': z.string().optional(),
   clusterDNS: z.array(z.union([z.ipv4(), z.ipv6()], 'not an IP address')).default([]),
   clusterDomain: z.string().regex(/^\S+$/, 'not a domain').optional(),
-  containerRuntimeEndpoint: z.string().default('unix:///run/containerd/containerd.sock'),
+  containerRuntimeEndpoint: z.string().default(RUNTIME_ENDPOINT),
   fileCheckFrequency: Duration.optional(),
   healthzBindAddress: Address.default('127.0.0.1'),
   healthzPort: Port.default(PORTS.kubeletHealth),

@@ -1,8 +1,8 @@
 /** The kubelet's settings: its command line, and the configuration file that `--config` names. Flags override the file. */
 import { posix } from 'node:path'
 import { KUBELET_PKI } from '../../cluster/facts.ts'
-import { IGNORED_SETTINGS_NAMED, type KubeletTimers } from '../common/limits.ts'
-import { SHORTEST_PERIOD_MS, LONGEST_TIMER_MS } from '../common/limits.ts'
+import { IGNORED_SETTINGS_NAMED, LONGEST_TIMER_MS, SHORTEST_PERIOD_MS } from '../common/limits.ts'
+import type { KubeletTimers } from '../common/limits.ts'
 import type { NodeFiles } from '../common/node-files.ts'
 import { badSetting, readYamlFile } from '../common/setting-files.ts'
 import { configOf, type Fields, fieldsOf, ignoredFields, periodMs } from './config.ts'

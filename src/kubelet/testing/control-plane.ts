@@ -11,6 +11,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createAuthority, createTokenKeys } from '../../cluster/certificates.ts'
 import type { Authority, PemPair } from '../../cluster/certificates.ts'
+import { kubeconfig } from '../../cluster/kubeconfig.ts'
 import { createKubeClient } from '../../kube/index.ts'
 import type { KubeClient } from '../../kube/index.ts'
 import { resolveToolchain } from '../../toolchain/index.ts'
@@ -24,6 +25,8 @@ export interface ControlPlane extends AsyncDisposable {
   /** Opens another client like `admin`. The caller must close the client. */
   openAdmin(): KubeClient
   readonly apiServer: ChildProcess
+  /** Starts a controller manager that only approves and signs CertificateSigningRequests. */
+  startSigning(): void
   /** Starts kubectl as the administrator. */
   kubectl(...args: string[]): ChildProcess
 }
@@ -31,7 +34,9 @@ export interface ControlPlane extends AsyncDisposable {
 const HOST = '127.0.0.1'
 
 export async function startControlPlane(): Promise<ControlPlane> {
-  const binaries = await resolveToolchain({ need: ['etcd', 'kube-apiserver', 'kubectl'] })
+  const binaries = await resolveToolchain({
+    need: ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kubectl'],
+  })
   const program = (name: string) => binaries.find((binary) => binary.name === name)?.path ?? name
   const folder = await mkdtemp(join(tmpdir(), 'halab-api-'))
   const [client = 0, peer = 0, port = 0] = await freePorts(3)
@@ -78,6 +83,7 @@ export async function startControlPlane(): Promise<ControlPlane> {
     `--secure-port=${port}`,
     '--authorization-mode=Node,RBAC',
     '--enable-admission-plugins=NodeRestriction',
+    '--enable-bootstrap-token-auth',
     `--client-ca-file=${await file('ca.crt', authority.pem.cert)}`,
     `--tls-cert-file=${await file('tls.crt', serving.cert)}`,
     `--tls-private-key-file=${await file('tls.key', serving.key)}`,
@@ -97,6 +103,15 @@ export async function startControlPlane(): Promise<ControlPlane> {
     `--client-certificate=${await file('admin.crt', adminPair.cert)}`,
     `--client-key=${await file('admin.key', adminPair.key)}`,
   ]
+  const adminConfig = kubeconfig(`https://${HOST}:${port}`, authority.pem.cert, 'admin', adminPair)
+  const signing = [
+    `--kubeconfig=${await file('admin.conf', adminConfig)}`,
+    `--cluster-signing-cert-file=${join(folder, 'ca.crt')}`,
+    `--cluster-signing-key-file=${await file('ca.key', authority.pem.key)}`,
+    '--controllers=csrapproving,csrsigning',
+    '--leader-elect=false',
+    '--secure-port=0',
+  ]
   const openAdmin = () =>
     createKubeClient({
       server: `https://${HOST}:${port}`,
@@ -112,6 +127,7 @@ export async function startControlPlane(): Promise<ControlPlane> {
     admin,
     openAdmin,
     apiServer,
+    startSigning: () => void run('kube-controller-manager', signing),
     kubectl: (...args) => {
       const child = spawn(program('kubectl'), [...credentials, ...args])
       children.push(child)

@@ -17,6 +17,12 @@ export function placeOn(node: NodeFiles, files: Readonly<Record<string, string>>
   }
 }
 
+/** Returns a kubeconfig like the bootstrap-kubelet.conf that `kubeadm join` writes. */
+export function tokenKubeconfig(server: string, ca: string, token: string): string {
+  const text = kubeconfig(server, ca, 'tls-bootstrap-token-user', { file: 'none' })
+  return text.replace(/client-certificate: .*\n.*/, `token: ${token}`)
+}
+
 /** Starts a kubelet on a fake node, with certificates from the control plane's CA and short timers. */
 export async function kubeletOf(
   plane: ControlPlane,
