@@ -24,7 +24,7 @@ export interface Outage {
  * The longest time without a successful write through the balancer, from `window.from` until the end of the window or
  * the last known probe. Time that the recorder could not observe is not counted.
  */
-export function writeOutage({ history }: GraderContext, window: Interval): Outage {
+export function writeOutage({ history }: Pick<GraderContext, 'history'>, window: Interval): Outage {
   const samples = history.api('lb', 'write')
   const knownUntil = Math.min(window.to, samples.at(-1)?.to ?? window.from)
   const seen = { from: window.from, to: knownUntil }

@@ -202,3 +202,10 @@ test('a worker shows its state from the API once the lab has started', () => {
   expect(words({ ready: 'False' })).toBe('not ready')
   expect(words({ ready: 'False' }, 'booting')).toBe('')
 })
+
+test('machines without a cluster are not shown as an outage', () => {
+  const none = { members: 3, healthy: 0, running: 0, needs: 2, leader: null, term: 0 }
+  expect(quorumWords(none, 'unbuilt')).toEqual({ words: 'etcd has not been started', tone: 'mute' })
+  expect(quorumWords({ ...none, running: 1 }, 'unbuilt').tone).toBe('mute')
+  expect(quorumWords({ ...none, running: 1 }, 'ready').tone).toBe('bad')
+})

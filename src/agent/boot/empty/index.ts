@@ -33,7 +33,6 @@ export async function bootEmpty(
         ...{ topology: spec.topology, addons, socketDir },
         credentials: authorities.credentials,
         units: enabledUnits(node, spec),
-        serverUp: Promise.resolve(),
         process: (event) => io.process(event),
         changePower: (change) => changePower(node.name, change),
       })

@@ -4,7 +4,7 @@ import { HAPROXY_GENERAL, HAPROXY_SOCKET } from '../../../cluster/balancer.ts'
 import { baseSystem, readable, secret } from '../../../cluster/base-system.ts'
 import { homeOf } from '../../../cluster/environment.ts'
 import { MANIFESTS } from '../../../cluster/facts.ts'
-import { NETWORK_README, NETWORK_README_CONTENT } from '../../../cluster/network-readme.ts'
+import { runtimeFiles } from '../../../cluster/runtime-files.ts'
 import { shellFiles } from '../../../cluster/shell-files.ts'
 import type { ClusterSpec, NodeKit } from '../../../cluster/spec.ts'
 import { HAPROXY_CONFIG, type Unit, unitFiles, unitsOf } from '../../../cluster/units.ts'
@@ -18,7 +18,7 @@ export function machineFiles(node: NodeSummary, spec: ClusterSpec, sshKey: strin
     [`${homeOf(node)}/.ssh/lab-key`]: secret(`${sshKey}\n`),
     ...unitFiles(isBalancer ? unitsOf(node, spec) : enabledUnits(node, spec)),
     ...(isBalancer && { [HAPROXY_CONFIG]: readable(HAPROXY_GENERAL) }),
-    ...(isForKubeadm(node) && { [NETWORK_README]: readable(NETWORK_README_CONTENT) }),
+    ...(isForKubeadm(node) && runtimeFiles()),
   }
   const folders = [
     ...(isBalancer ? [dirname(HAPROXY_SOCKET)] : []),
