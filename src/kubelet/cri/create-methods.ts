@@ -1,7 +1,6 @@
 /** The methods behind `crictl create` and `crictl start`. */
 import { randomBytes } from 'node:crypto'
 import { posix } from 'node:path'
-import { z } from 'zod'
 import { HalabError } from '../../errors.ts'
 import { BASE } from '../environment/environment.ts'
 import type { ContainerRuntime } from '../runtime/container-runtime.ts'
