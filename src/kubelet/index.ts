@@ -8,9 +8,6 @@
  */
 export { createContainerRuntime } from './runtime/container-runtime.ts'
 export type { ContainerRuntime } from './runtime/container-runtime.ts'
-export type { PodIdentity } from './runtime/container-spec.ts'
-export { inContainer } from './runtime/container.ts'
-export type { Container } from './runtime/container.ts'
 export { knownImages } from './runtime/images.ts'
 export type { ImageTable } from './runtime/images.ts'
 export { startKubelet } from './kubelet.ts'
