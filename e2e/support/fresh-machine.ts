@@ -8,8 +8,9 @@ import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { cacheDir } from '../../src/paths.ts'
 import { toolchainPlaces } from '../../src/toolchain/bin-dir.ts'
-import { resolveToolchain } from '../../src/toolchain/index.ts'
+import { resolveSets, resolveToolchain } from '../../src/toolchain/index.ts'
 import { startPublisher } from '../../src/toolchain/testing/publisher.ts'
+import { programSets } from '../../src/toolchain/versions.ts'
 
 export interface FreshMachine extends AsyncDisposable {
   /** The environment for halab on this machine. */
@@ -24,6 +25,7 @@ export const PACKAGES = 150
 
 export async function freshMachine(): Promise<FreshMachine> {
   await resolveToolchain()
+  await resolveSets(['crictl'])
   const folder = await mkdtemp(join(tmpdir(), 'halab-fresh-'))
   const [cache, path] = [join(folder, 'cache'), join(folder, 'path')]
   const real = toolchainPlaces().bin
@@ -31,6 +33,9 @@ export async function freshMachine(): Promise<FreshMachine> {
     ...{ recursive: true, mode: constants.COPYFILE_FICLONE },
     filter: (file) => !basename(file).startsWith('etcd'),
   })
+  const crictlIn = (root: string) => toolchainPlaces(root, [programSets.crictl])
+  for (const part of ['bin', 'files'] as const)
+    await cp(crictlIn(cacheDir())[part], crictlIn(cache)[part], { recursive: true })
   // Without these, the first lab makes them, which only takes longer.
   for (const part of ['golden', 'compiled'])
     await cp(join(cacheDir(), part), join(cache, part), { recursive: true }).catch(() => undefined)

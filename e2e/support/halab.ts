@@ -8,7 +8,7 @@ import { createInterface } from 'node:readline'
 import { setTimeout as delay } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { execa } from 'execa'
-import { resolveToolchain } from '../../src/toolchain/index.ts'
+import { resolveSets, resolveToolchain } from '../../src/toolchain/index.ts'
 
 const PROGRAM = fileURLToPath(new URL('../../halab', import.meta.url))
 
@@ -45,6 +45,7 @@ export async function startHalab(options: HalabOptions = {}): Promise<Halab> {
   const { publicOrigin, course, database, env: given } = options
   // The server would install the programs in the background, and the first tests would run out of time.
   await resolveToolchain()
+  await resolveSets(['crictl'])
   const folder = await mkdtemp(join(tmpdir(), 'halab-e2e-'))
   const env = {
     ...process.env,
