@@ -29,7 +29,7 @@ case $1 in
     ;;
 esac
 grep -oP -m 1 "(unknown flag: --|not defined: -|unknown (keyword|option) ')\K[a-z-]+" <<<"$log" ||
-  grep -i 'no such file\|ENOENT' <<<"$log" | grep -oP '/(etc|var)/[\w/.-]+\w' | tail -n 1 | grep .
+  grep -i 'no such file\|ENOENT' <<<"$log" | grep -v bootstrap-kubelet | grep -oP '/(etc|var)/[\w/.-]+\w' | tail -n 1 | grep .
 SCRIPT
 }
 restore() { # NODE PROGRAM CULPRIT
