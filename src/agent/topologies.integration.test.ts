@@ -152,7 +152,7 @@ async function containerRuntime(): Promise<void> {
     /kube-apiserver +0 +[0-9a-f]{13} +kube-apiserver-cp-2/,
   )
   expect(await on('cp-2', 'crictl', 'pods')).toContain('kube-apiserver-cp-2')
-  expect(await on('cp-2', 'crictl', 'logs', '--tail', '3', id)).toContain('\n')
+  expect((await tryOn('cp-2', 'crictl', 'logs', '--tail', '3', id)).stderr).toMatch(/\.go:\d+\]/)
   await on('cp-2', 'crictl', 'stop', id)
   const inspected = JSON.parse(await on('cp-2', 'crictl', 'inspect', id)) as {
     status: { state: string; exitCode: number }

@@ -22,7 +22,8 @@ beforeEach(async () => {
   runtime = createContainerRuntime(node, () => ({ entrypoint: [], args: ['sh'] }))
   const signal = node.poweredOff
   const proto = `${files}/${PROTO_IN_SET}`
-  const cri = createCriServer({ runtime, proto, by: 'learner', socketDir: node.path('/'), signal })
+  const options = { runtime, proto, by: 'learner', socketDir: node.path('/'), signal }
+  const cri = createCriServer({ ...options, programBytes: () => 2_000_000 })
   const path = node.path('/runtime.sock')
   await once(createServer((socket) => cri.serve(socket)).listen({ path, signal }), 'listening')
   const endpoint = `unix://${path}`
@@ -90,7 +91,7 @@ test('the kubelet replaces a sandbox that crictl has stopped', async () => {
 test('images are pulled by name, listed and removed', async () => {
   await expect(crictl('pull', 'nginx:1.999')).rejects.toThrow('NotFound')
   await crictl('pull', 'nginx')
-  expect(await crictl('images')).toMatch(/docker\.io\/library\/nginx +latest/)
+  expect(await crictl('images')).toMatch(/docker\.io\/library\/nginx +latest +\w+ +2MB/)
   await crictl('rmi', (await crictl('images', '-q')).slice(7, 20))
   await expect(crictl('inspecti', 'nginx')).rejects.toThrow('no such image')
 })

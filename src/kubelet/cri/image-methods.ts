@@ -10,7 +10,7 @@ import { repositoryOf } from '../runtime/images.ts'
 import { pullFailure, withRegistry } from '../runtime/registry.ts'
 import { byId, method, type Methods, nanoseconds } from './call.ts'
 import { imageSpecSchema } from './configs.ts'
-import { IMAGES_MAX, NODE_COMMAND_MS } from './limits.ts'
+import { IMAGES_MAX } from './limits.ts'
 
 interface Image {
   /** 64 hexadecimal digits. */
@@ -24,8 +24,6 @@ const listSchema = z.object({
   filter: z.object({ image: z.object({ image: z.string().optional() }).optional() }).optional(),
 })
 
-/** Prints the size of the program "$1". */
-const SIZE = 'stat -Lc %s "$(command -v "$1")"'
 /** The size of an image without a program. Clients refuse an image of 0 bytes. */
 const SIMULATED_BYTES = 1
 
@@ -49,38 +47,33 @@ export function findImage(runtime: ContainerRuntime, nameOrId: string): Image | 
   return all.find((image) => image.id === id) ?? byId(all, nameOrId.replace(/^sha256:/, ''))
 }
 
-export function imageMethods(runtime: ContainerRuntime): Methods {
-  const { node, pulled } = runtime
-  const sizes = new Map<string, Promise<number>>()
+export function imageMethods(
+  runtime: ContainerRuntime,
+  programBytes: (program: string) => number | undefined,
+): Methods {
+  const { pulled } = runtime
 
-  function sizeOf({ name }: Image): Promise<number> {
+  function sizeOf({ name }: Image): number {
     const found = runtime.images(name)
     const [program] = found ? [...found.entrypoint, ...found.args] : []
-    if (program === undefined) return Promise.resolve(SIMULATED_BYTES)
-    const size =
-      sizes.get(program) ??
-      node
-        .exec(['sh', '-c', SIZE, 'sh', program], { timeoutMs: NODE_COMMAND_MS })
-        .then(({ stdout }) => Number(/^[1-9]\d{0,11}$/m.exec(stdout)?.[0] ?? SIMULATED_BYTES))
-    sizes.set(program, size)
-    return size
+    return (program && programBytes(program)) || SIMULATED_BYTES
   }
 
-  async function describe(image: Image) {
+  function describe(image: Image) {
     const names = image.name.includes('@') ? 'repoDigests' : 'repoTags'
-    return { id: `sha256:${image.id}`, [names]: [image.name], size: await sizeOf(image) }
+    return { id: `sha256:${image.id}`, [names]: [image.name], size: sizeOf(image) }
   }
 
   return {
-    ListImages: method(listSchema, async ({ filter }) => {
+    ListImages: method(listSchema, ({ filter }) => {
       const wanted = filter?.image?.image
       const images = wanted ? [findImage(runtime, wanted) ?? []].flat() : listImages(runtime)
-      return { images: await Promise.all(images.map(describe)) }
+      return { images: images.map(describe) }
     }),
 
-    ImageStatus: method(oneImageSchema, async ({ image: { image } }) => {
+    ImageStatus: method(oneImageSchema, ({ image: { image } }) => {
       const found = findImage(runtime, image)
-      return found ? { image: await describe(found) } : {}
+      return found ? { image: describe(found) } : {}
     }),
 
     PullImage: method(oneImageSchema, ({ image: { image } }) => {
@@ -104,8 +97,9 @@ export function imageMethods(runtime: ContainerRuntime): Methods {
       return {}
     }),
 
-    ImageFsInfo: method(z.unknown(), async () => {
-      const all = await Promise.all(listImages(runtime).map(sizeOf))
+    // Every client calls this when it connects, and kubeadm waits only 2 s for the answer.
+    ImageFsInfo: method(z.unknown(), () => {
+      const all = listImages(runtime).map(sizeOf)
       const usage = {
         timestamp: nanoseconds(new Date()),
         fsId: { mountpoint: '/opt/halab' },

@@ -17,7 +17,7 @@ beforeEach(() => {
   node = createFakeNode({ name: 'w-1', role: 'worker', ...address })
   runtime = createContainerRuntime(node, () => ({ entrypoint: [], args: ['sh'] }))
   const options = { runtime, by: 'learner', socketDir: node.path('/'), signal: node.poweredOff }
-  const { RuntimeService, ImageService } = criServices(options)
+  const { RuntimeService, ImageService } = criServices({ ...options, programBytes: () => 1 })
   methods = { ...RuntimeService, ...ImageService }
 })
 afterEach(() => node[Symbol.asyncDispose]())

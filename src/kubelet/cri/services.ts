@@ -16,6 +16,8 @@ export interface CriOptions {
   readonly runtime: ContainerRuntime
   /** The cause that is recorded when a client ends a process. */
   readonly by: string
+  /** Returns the size of a program that an image runs. Undefined if the node does not have it. */
+  readonly programBytes: (program: string) => number | undefined
   /** Folder where the agent creates Unix sockets. */
   readonly socketDir: string
   /** Aborts when the node loses its power. */
@@ -25,6 +27,7 @@ export interface CriOptions {
 export function criServices({
   runtime,
   by,
+  programBytes,
   socketDir,
   signal,
 }: CriOptions): Readonly<Record<'RuntimeService' | 'ImageService', Methods>> {
@@ -40,6 +43,6 @@ export function criServices({
       ...statsMethods(inventory),
       ...execMethods(inventory, offer),
     },
-    ImageService: imageMethods(runtime),
+    ImageService: imageMethods(runtime, programBytes),
   }
 }
