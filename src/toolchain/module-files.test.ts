@@ -1,9 +1,10 @@
-import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
+import { mkdir, mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { toolchainPlaces } from './bin-dir.ts'
 import type { ProgramSource } from './from-class.ts'
+import { findGo } from './go-build.ts'
 import { createOffer } from './offered.ts'
 import { resolveToolchain } from './resolve.ts'
 import { startPublisher } from './testing/publisher.ts'
@@ -11,7 +12,7 @@ import type { Upstream } from './versions.ts'
 
 vi.mock('./go-build.ts', async (original) => ({
   ...(await original<object>()),
-  findGo: async () => 'Go is not installed',
+  findGo: vi.fn(async () => 'Go is not installed'),
 }))
 
 /** The module example.com/api@v1.0.0 with `v1/api.proto`, `v1/api.go` and `other.yaml`, and Go's checksum of it. */
@@ -51,7 +52,7 @@ async function machine(sum = SUM) {
     request: (name) => ({ url: `${server.url}/class/${name}`, headers: {} }),
   }
   return {
-    ...{ server, cache, ofClass },
+    ...{ folder, server, cache, ofClass },
     files: join(toolchainPlaces(cache, [project]).files, 'example.com/api'),
     install: (source?: ProgramSource) =>
       resolveToolchain({ upstreams: [project], cache, modules: folder, source }),
@@ -66,6 +67,29 @@ test('the files of a module come from the proxy without Go, and are offered to a
   expect(await readFile(join(files, 'v1/api.proto'), 'utf8')).toBe('proto\n')
   const offered = await createOffer(cache, [[project]])()
   expect(offered).toMatchObject([{ name: 'example-com-api', size: ZIP.length }])
+})
+
+test('a machine with Go gets the module through Go, and again if the files are deleted', async () => {
+  const { folder, server, files, install } = await machine()
+  const [path, zip] = [join(folder, 'go'), join(folder, 'module.zip')]
+  await writeFile(zip, ZIP)
+  await writeFile(path, `#!/bin/sh\necho '{"Zip": "${zip}"}'`, { mode: 0o755 })
+  const go = { path, version: 'go1.26.0', buildCache: folder, moduleCache: folder }
+  vi.mocked(findGo).mockResolvedValueOnce(go).mockResolvedValueOnce(go)
+  await install()
+  await rm(join(files, '../..'), { recursive: true })
+  await install()
+  expect(await readdir(files)).toEqual(['v1'])
+  expect(server.requests).toEqual([])
+})
+
+test('a lab with a uid of its own can read the files', async () => {
+  const { server, files, install } = await machine()
+  server.files.set(ON_PROXY, { body: ZIP })
+  const umask = process.umask(0o077)
+  await install().finally(() => process.umask(umask))
+  for (const path of ['../..', '..', 'v1', 'v1/api.proto'])
+    expect((await stat(join(files, path))).mode & 0o004, path).toBe(0o004)
 })
 
 test('a learner in a class needs no proxy', async () => {

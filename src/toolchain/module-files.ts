@@ -1,5 +1,5 @@
 /** Copies files that belong to the programs, such as Knative's manifests, from their Go modules into the cache. */
-import { access, mkdir, rename, rm, writeFile } from 'node:fs/promises'
+import { access, chmod, mkdir, readdir, rename, rm, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import type { ToolchainPlaces } from './bin-dir.ts'
 import type { ProgramSource } from './from-class.ts'
@@ -31,12 +31,20 @@ export async function fetchFiles(acquisition: Acquisition, source?: ProgramSourc
         for (const [name, content] of await readModule({ upstream, module, source }, acquisition)) {
           if (!name.startsWith(`${folder}/`) || !/\.(yaml|proto)$/.test(name)) continue
           const target = join(part, module, name)
-          await mkdir(dirname(target), { recursive: true, mode: 0o755 })
-          await writeFile(target, content, { mode: 0o644 })
+          await mkdir(dirname(target), { recursive: true })
+          await writeFile(target, content)
         }
       })
     }
   }
+  await openToAll(part)
   await mkdir(dirname(places.files), { recursive: true, mode: 0o755 })
   await rename(part, places.files)
+}
+
+/** Lets every user read a folder, whatever the umask is, because a lab may have a uid of its own. */
+async function openToAll(folder: string): Promise<void> {
+  await chmod(folder, 0o755)
+  for (const entry of await readdir(folder, { recursive: true, withFileTypes: true }))
+    await chmod(join(entry.parentPath, entry.name), entry.isDirectory() ? 0o755 : 0o644)
 }

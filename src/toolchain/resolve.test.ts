@@ -94,7 +94,6 @@ async function installGo({
   const lines = [
     '#!/bin/sh',
     `if [ "$1" = env ]; then echo '${answer}'; exit; fi`,
-    `if [ "$1" = mod ]; then echo "{\\"Dir\\": \\"${folder}/$4\\"}"; exit; fi`,
     'while [ "$1" != -o ]; do shift; done; out=$2',
     `echo "$3" >>"$0.log"; ${script}`,
   ]
@@ -213,25 +212,11 @@ test('a finished program is never built again', async () => {
   expect(await built()).toEqual(['example.com/one', 'example.com/two', 'example.com/two'])
 })
 
-test('programs that are not published are built, and the manifests of their modules are copied', async () => {
+test('programs that are not published are built', async () => {
   await installGo()
-  const manifests = join(folder, 'example.com/shop/config/deep')
-  await mkdir(manifests, { recursive: true })
-  // Make the file read-only, because Go keeps its modules read-only, too.
-  await writeFile(join(manifests, 'web.yaml'), 'kind: Service', { mode: 0o444 })
-  await writeFile(join(manifests, 'doc.go'), 'package deep')
   const { download: _download, ...unpublished } = alone()
-  const files = [{ module: 'example.com/shop', folder: 'config' }]
-  const options = { upstreams: [{ ...unpublished, files }] }
-  expect(await origins(options)).toEqual(['build', 'build'])
+  expect(await origins({ upstreams: [unpublished] })).toEqual(['build', 'build'])
   expect(notes()).toEqual([expect.stringContaining('alone is published as source code only')])
-  const places = toolchainPlaces(join(folder, 'cache'), options.upstreams)
-  expect(await readdir(join(places.files, 'example.com/shop/config/deep'))).toEqual(['web.yaml'])
-
-  // Without their files, the programs are not complete, so the files must be copied again.
-  await rm(places.files, { recursive: true })
-  expect(await origins(options)).toEqual(['cache', 'cache'])
-  expect(existsSync(places.files)).toBe(true)
 })
 
 test('a requested build ignores downloaded programs, but reuses those already built', async () => {
