@@ -28,7 +28,8 @@ export function readYamlFile(node: NodeFiles, path: string): unknown {
   // The parser compares each key with all other keys of its object, so large files would take too long.
   if (text.length > MANIFEST_MAX_BYTES) throw badSetting('the file is larger than 64 KiB')
   try {
-    return parse(text, { logLevel: 'error' })
+    // With aliases, a small file can describe an object that contains itself many times over. kubeadm writes none.
+    return parse(text, { logLevel: 'error', maxAliasCount: 0 })
   } catch (cause) {
     throw badSetting(`yaml: ${errorBody(cause).message.split(/:?\n/)[0]}`)
   }

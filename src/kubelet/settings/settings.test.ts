@@ -117,8 +117,8 @@ test('a missing file and a wrong command line are refused', () => {
   expect(() => readSettings(node, ['--hostname-override=../a'])).toThrow('not a valid name')
 })
 
-test('a file that contains itself is read to an end', () => {
-  expect(read(`${HEAD}a: &loop { b: *loop }`).ignored).toEqual(['a.b.b.b'])
+test('a file with aliases is refused, because it could contain itself', () => {
+  expect(() => read(`${HEAD}a: &loop { b: *loop }`)).toThrow(/yaml: .*alias/i)
 })
 
 test('any file and any flags give usable settings, or are refused with a reason', () => {
