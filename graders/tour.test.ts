@@ -81,6 +81,6 @@ it.each([
 ])('judges the value %j as "%s"', async (from, verdict) => {
   const { history } = createEvidenceLog()
   const get: LiveQuery['get'] = async () => ({ ok: true, value: { data: { from } } as never })
-  const exec = async () => ({ ok: false, reason: 'not asked here' }) as const
-  expect(await judged(grader, 'use-kubectl', { history, query: { get, exec } })).toBe(verdict)
+  const query = { get } as LiveQuery
+  expect(await judged(grader, 'use-kubectl', { history, query })).toBe(verdict)
 })

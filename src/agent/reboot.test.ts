@@ -13,7 +13,9 @@ import type { Recorder } from './recorder/index.ts'
 const NOTHING = { async [Symbol.asyncDispose]() {} }
 const NO_FILES: FilesMaker = { ...NOTHING, make: () => Promise.reject(new Error('not needed')) }
 
-vi.mock(import('./boot/by-engine.ts'), () => ({ booterOf: vi.fn<typeof booterOf>() }))
+vi.mock(import('./boot/by-engine.ts'), async (original) => {
+  return { ...(await original()), booterOf: vi.fn<typeof booterOf>() }
+})
 vi.mock(import('./boot/cluster-files.ts'), () => ({ beginFiles: () => NO_FILES }))
 vi.mock(import('./boot/ready.ts'), async (original) => {
   return { ...(await original()), untilUsable: async () => {}, untilReady: async () => {} }
