@@ -23,10 +23,11 @@ const COSTS: Readonly<Record<string, Cost>> = {
   etcd: { megabytes: 10, buildSeconds: 30, packages: 321 },
   etcdctl: { megabytes: 7, buildSeconds: 2, packages: 29 },
   etcdutl: { megabytes: 7, buildSeconds: 1, packages: 3 },
-  crictl: { megabytes: 20, buildSeconds: 15, packages: 70 },
-  kubeadm: { megabytes: 75, buildSeconds: 14, packages: 130 },
   coredns: { megabytes: 22, buildSeconds: 156, packages: 1069 },
   kind: { megabytes: 11, buildSeconds: 8, packages: 81 },
+  // These two were built on a busy machine, so their times are estimates. So is the size of crictl's download.
+  crictl: { megabytes: 20, buildSeconds: 15, packages: 66 },
+  kubeadm: { megabytes: 75, buildSeconds: 14, packages: 69 },
 }
 
 /**

@@ -14,9 +14,9 @@ import {
 } from '../../../image/index.ts'
 import { checkoutDir } from '../../../paths.ts'
 import { progressPrinter } from '../../../toolchain/index.ts'
-import { programsOf } from '../../../wire/addons.ts'
+import { isCostly, programsOf } from '../../../wire/addons.ts'
 import { EXIT } from '../../exit.ts'
-import { type Io, print, printJson } from '../../io.ts'
+import { type Io, note, print, printJson } from '../../io.ts'
 import { prepare } from '../../prepare.ts'
 import { table } from '../../table.ts'
 
@@ -28,9 +28,13 @@ export interface BuildOptions extends ImageOptions {
   readonly output?: string
 }
 
+const SECOND_KUBERNETES =
+  'The lab about upgrades adds a second Kubernetes to the image, about 400 MB when unpacked. To leave it out, name the labs with --labs.'
+
 export async function build(options: BuildOptions, io: Io, signal: AbortSignal): Promise<number> {
   const work = { onProgress: progressPrinter(io.stderr), signal }
   const purpose = options.server ? 'server' : await forLabs(options.labs)
+  if (purpose !== 'server' && purpose.labs.flat().some(isCostly)) note(io, SECOND_KUBERNETES)
   // Look for the tool first, because the build may take minutes.
   const place =
     options.output === undefined
