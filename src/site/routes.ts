@@ -45,6 +45,8 @@ export const ROUTES: readonly RoutePlan[] = [
       'etcd/replace-a-member',
       'etcd/backup-and-restore',
       'linkerd/no-injector-no-pods',
+      'production/kubeadm-replace',
+      'production/certificates-expire',
     ],
   },
   {
