@@ -97,8 +97,10 @@ function specOf(
   const program = runtime.images(image, { ...(command.length > 0 && { command }), args })
   const spec = { id, name, image, completes: false }
   if (!program) return spec
-  const defaults = command.length > 0 ? command : program.entrypoint
-  const argv = [...defaults, ...(command.length + args.length > 0 ? args : program.args)]
+  const [first, ...rest] = command
+  const isEntrypoint = first === undefined || program.aliases?.includes(first)
+  const start = isEntrypoint ? [...program.entrypoint, ...rest] : command
+  const argv = [...start, ...(command.length + args.length > 0 ? args : program.args)]
   const variables = config.envs.map(({ key, value }) => [key, value] as const)
   const mounts = config.mounts.map(({ hostPath, containerPath, readonly }) => ({
     from: hostPath,
