@@ -52,6 +52,10 @@ test("a lab's Pod needs no tests, no site, and no client for the cluster around 
   const { files, packages } = await labSources()
   expect([...files]).toContain('src/agent/main.ts')
   expect([...files].filter((file) => /\.test\.ts$|^src\/(site|server)\//.test(file))).toEqual([])
+  // The agent loads these only for the first client of a runtime socket.
+  expect([...packages.keys()]).toEqual(
+    expect.arrayContaining(['@grpc/grpc-js', '@grpc/proto-loader']),
+  )
   // If this fails, it shows the file that imports the package.
   expect(packages.get('@kubernetes/client-node')).toBeUndefined()
   expect([...packages].filter(([name]) => !(name in packageFile.dependencies))).toEqual([])
