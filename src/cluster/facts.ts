@@ -92,7 +92,7 @@ export const KUBELET_PKI = '/var/lib/kubelet/pki'
  */
 export const RUNTIME_SOCKET = '/var/lib/containerd/run/containerd.sock'
 export const RUNTIME_ENDPOINT = 'unix:///run/containerd/containerd.sock'
-/** Folder of the kubelet's volume plugins. kubeadm's manifest of the controller manager mounts a folder below it. */
+/** Folder of the kubelet's volume plugins. With kubeadm's flags, the controller manager creates a folder below it. */
 export const KUBERNETES_LIBEXEC = '/usr/libexec/kubernetes'
 /**
  * Socket that receives what programs on a node send to syslog. /dev/log is a link to it, because /dev is not among the

@@ -16,7 +16,7 @@ import {
   PORTS,
   SERVICE_CIDR,
 } from '../facts.ts'
-import { controllerManagerExtras, electionTimers } from '../flags.ts'
+import { controllerManagerExtras, electionTimers, FLEX_VOLUMES } from '../flags.ts'
 import { ofRole } from '../layout.ts'
 import { CURRENT, type Release } from '../releases.ts'
 import type { ClusterSpec } from '../spec.ts'
@@ -36,7 +36,17 @@ export function clusterConfiguration(spec: ClusterSpec, addons: readonly Addon[]
     certificatesDir: PKI,
     clusterName: CLUSTER_NAME,
     controlPlaneEndpoint: `${ENDPOINT.name}:${PORTS.api}`,
-    controllerManager: extraArgs(controllerManagerExtras(timers)),
+    controllerManager: {
+      ...extraArgs(controllerManagerExtras(timers)),
+      extraVolumes: [
+        {
+          name: 'flexvolume-dir',
+          hostPath: FLEX_VOLUMES,
+          mountPath: FLEX_VOLUMES,
+          pathType: 'DirectoryOrCreate',
+        },
+      ],
+    },
     dns: addons.includes('dns') ? pinned(release, release.corednsTag) : { disabled: true },
     encryptionAlgorithm: 'ECDSA-P256',
     etcd: etcdOf(topology, timers, release),

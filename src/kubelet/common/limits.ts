@@ -196,3 +196,9 @@ export const SIGNING_RETRY_MIN_MS = 500
 export const SIGNING_RETRY_MAX_MS = 32_000
 /** Lifetime of a self-signed serving certificate, as with the real kubelet. */
 export const SELF_SIGNED_DAYS = 365
+
+/**
+ * Wait before a removed etcd member restarts. A real kubelet needs a second or two to notice an exit, and `systemctl` of
+ * a lab needs up to two seconds longer than the real one on a busy machine.
+ */
+export const REMOVED_MEMBER_MS = 5_000
