@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { afterRestart, restartAt } from './back-off.ts'
+import { afterRestart, removedMemberHeld, restartAt } from './back-off.ts'
 import type { BackOff } from './back-off.ts'
 
 test('restarts at once, then after 10 s, 20 s … 5 min', () => {
@@ -20,4 +20,10 @@ test('the back-off is reset after a container has run for ten minutes', () => {
   expect(restartAt(backOff, 600_001)).toBe(600_001)
   expect(afterRestart(backOff, 600_001, 600_001)).toEqual({ waitMs: 10_000, restartedAt: 600_001 })
   expect(restartAt(backOff, 600_000)).toBe(900_000)
+})
+
+test('only an etcd that exited with 0 waits before its first restart', () => {
+  const held = (name: string, exitCode: number) =>
+    removedMemberHeld(name, { exitCode, finishedAt: new Date(1_000) })
+  expect([held('etcd', 0), held('etcd', 137), held('kube-scheduler', 0)]).toEqual([6_000, 0, 0])
 })

@@ -1,4 +1,9 @@
-import { BACK_OFF_FORGET_MS, BACK_OFF_MAX_MS, BACK_OFF_MIN_MS } from '../common/limits.ts'
+import {
+  BACK_OFF_FORGET_MS,
+  BACK_OFF_MAX_MS,
+  BACK_OFF_MIN_MS,
+  REMOVED_MEMBER_MS,
+} from '../common/limits.ts'
 
 /** A container's restart back-off, as a kubelet remembers it. */
 export interface BackOff {
@@ -28,6 +33,18 @@ export function afterRestart(
       ? Math.min(backOff.waitMs * 2, BACK_OFF_MAX_MS)
       : BACK_OFF_MIN_MS
   return { waitMs, restartedAt: now }
+}
+
+/**
+ * Returns the time before which a container must not restart because it is an etcd member that was removed, which exits
+ * with 0. `kubeadm reset` removes the member, deletes its data and only then stops the kubelet. A member that restarted
+ * in between would create new data, and the next `kubeadm join` would refuse the node.
+ */
+export function removedMemberHeld(
+  container: string,
+  { exitCode, finishedAt }: { readonly exitCode: number; readonly finishedAt: Date },
+): number {
+  return container === 'etcd' && exitCode === 0 ? finishedAt.getTime() + REMOVED_MEMBER_MS : 0
 }
 
 function isForgotten(backOff: BackOff, finishedAt: number): boolean {

@@ -1,6 +1,6 @@
 import { errorBody } from '../../errors.ts'
 import type { KubeContainer, KubeProbe } from '../../kube/index.ts'
-import { afterRestart, restartAt } from './back-off.ts'
+import { afterRestart, removedMemberHeld, restartAt } from './back-off.ts'
 import type { BackOff } from './back-off.ts'
 import { startProbes } from '../probes/container-probes.ts'
 import type { ContainerProbes } from '../probes/container-probes.ts'
@@ -95,6 +95,8 @@ export function createContainerWorker(
       return failedPull.until
     }
     if (run?.exit) {
+      const heldUntil = removedMemberHeld(spec.name, run.exit)
+      if (heldUntil > Date.now()) return heldUntil
       const since = countedFrom(run, run.exit)
       if (since !== null) {
         const at = restartAt(backOff, since)
