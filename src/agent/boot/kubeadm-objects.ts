@@ -2,9 +2,12 @@
 import { PORTS } from '../../cluster/facts.ts'
 import type { AgentCredentials, ClusterSpec } from '../../cluster/index.ts'
 import { kubeadmObjects } from '../../cluster/kubeadm/index.ts'
+import { HalabError } from '../../errors.ts'
 import { createKubeClient } from '../../kube/index.ts'
 import { type Addon, withNeeded } from '../../wire/addons.ts'
-import { applyObjects } from './addons/apply-objects.ts'
+import { LIMITS } from '../limits.ts'
+import type { KubeObject } from './addons/kube-object.ts'
+import { until } from './conditions.ts'
 
 export interface Upload {
   readonly spec: ClusterSpec
@@ -14,7 +17,11 @@ export interface Upload {
   readonly server: string
 }
 
-/** These objects are not in the golden snapshot, because they depend on the lab and its CA. Throws `manifest-refused`. */
+/**
+ * These objects are not in the golden snapshot, because they depend on the lab and its CA. They are created one after
+ * another over one connection, and a slow answer is awaited, so that they take little from the servers that are still
+ * starting. Throws `boot-timeout`.
+ */
 export async function uploadKubeadmObjects(
   { spec, addons, credentials: { ca, recorder }, server }: Upload,
   signal: AbortSignal,
@@ -23,6 +30,22 @@ export async function uploadKubeadmObjects(
     server: `https://${server}:${PORTS.api}`,
     ca,
     ...recorder,
+    timeoutMs: LIMITS.applyTimeoutMs,
   })
-  await applyObjects(client, kubeadmObjects(spec, withNeeded(addons), ca), { signal })
+  for (const body of kubeadmObjects(spec, withNeeded(addons), ca)) {
+    const create = async () => {
+      const { status, text } = await client.raw('POST', collectionOf(body), { body, signal })
+      // A conflict means that an earlier attempt has created the object, and its answer was lost.
+      if (status === 201 || status === 409) return true
+      throw new HalabError('manifest-refused', text)
+    }
+    const what = `the API server to accept ${body.kind} ${body.metadata.name}`
+    await until(what, create, { signal, everyMs: LIMITS.applyRetryMs })
+  }
+}
+
+/** All kinds here have a regular plural, so the API server need not be asked for their paths. */
+function collectionOf({ apiVersion, kind, metadata: { namespace } }: KubeObject): string {
+  const group = apiVersion === 'v1' ? '/api/v1' : `/apis/${apiVersion}`
+  return `${group}${namespace ? `/namespaces/${namespace}` : ''}/${kind.toLowerCase()}s`
 }
