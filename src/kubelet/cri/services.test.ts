@@ -1,6 +1,7 @@
 import { readdirSync } from 'node:fs'
 import fc from 'fast-check'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { HalabError } from '../../errors.ts'
 import { type ContainerRuntime, createContainerRuntime } from '../runtime/container-runtime.ts'
 import { createFakeNode, type FakeNode } from '../testing/fake-node.ts'
 import type { Methods } from './call.ts'
@@ -120,7 +121,7 @@ test('every method answers any request, or refuses it with a HalabError', async 
   const request = fc.object({ key: fc.constantFrom(...keys), maxDepth: 2 })
   const name = fc.constantFrom(...Object.keys(methods))
   const property = fc.asyncProperty(name, request, async (each, fields) => {
-    await call(each, fields).catch((error: Error) => expect(error.name).toBe('HalabError'))
+    await call(each, fields).catch((error: unknown) => expect(error).toBeInstanceOf(HalabError))
   })
   await fc.assert(property, { seed: 26_002, numRuns: 500 })
 })
