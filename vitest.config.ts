@@ -1,7 +1,8 @@
 import { defineConfig } from 'vitest/config'
 
 const everywhere = ['src', 'labs', 'graders', 'e2e/support']
-const tests = everywhere.map((folder) => `${folder}/**/*.test.ts`)
+const kubeadmManual = 'e2e/kubeadm/manual.test.ts'
+const tests = [...everywhere.map((folder) => `${folder}/**/*.test.ts`), kubeadmManual]
 const needsTheMachine = everywhere.map((folder) => `${folder}/**/*.integration.test.ts`)
 
 const installing = (name: string, files: string) => ({
@@ -42,6 +43,17 @@ export default defineConfig({
       // `npm run test:install`.
       installing('package', 'e2e/package/tarball.test.ts'),
       installing('install', 'e2e/package/{git,upgrade}.test.ts'),
+      {
+        // The commands of kubeadm's official pages, in real labs. `npm run test:kubeadm` starts them. The first
+        // upgrade also installs a second Kubernetes.
+        test: {
+          name: 'kubeadm',
+          include: ['e2e/kubeadm/*.test.ts'],
+          exclude: [kubeadmManual],
+          fileParallelism: false,
+          testTimeout: 2_400_000,
+        },
+      },
       // Twenty submissions, each on a lab of its own. `npm run test:grade` starts them.
       { test: { name: 'grade', include: ['e2e/grade/*.test.ts'], testTimeout: 2_400_000 } },
       {
