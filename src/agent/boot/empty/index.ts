@@ -22,9 +22,9 @@ export async function bootEmpty(
   const sshKey = randomBytes(32).toString('hex')
   const authorities = undo.use(followAuthorities(nodes, spec.topology, sshKey))
   const services = new Map<string, NodeServices>()
-  undo.defer(
-    async () => void (await Promise.all([...services.values()].map((each) => each.stop()))),
-  )
+  undo.defer(async () => {
+    await Promise.all([...services.values()].map((each) => each.stop()))
+  })
   await settleAll(
     nodes.map(async (node) => {
       await node.powerOn()
