@@ -5,6 +5,7 @@
  */
 import type {
   CoreV1Event,
+  V1CertificateSigningRequest,
   V1ConfigMap,
   V1Container,
   V1ContainerState,
@@ -55,6 +56,7 @@ export type KubeEvent = AsJson<CoreV1Event>
 export type KubeConfigMap = AsJson<V1ConfigMap>
 export type KubeSecret = AsJson<V1Secret>
 export type KubeService = AsJson<V1Service>
+export type KubeSigningRequest = AsJson<V1CertificateSigningRequest>
 export type KubeSubjectAccessReview = AsJson<V1SubjectAccessReview>
 export type KubeTokenReview = AsJson<V1TokenReview>
 export type KubeVolume = AsJson<V1Volume>

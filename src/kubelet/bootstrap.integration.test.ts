@@ -6,7 +6,6 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import tls from 'node:tls'
-import type { V1CertificateSigningRequest } from '@kubernetes/client-node'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import {
   KUBELET_CONFIG,
@@ -19,7 +18,7 @@ import { BOOTSTRAP_TOKENS, kubeadmRoles } from '../cluster/kubeadm/roles.ts'
 import { kubeconfig } from '../cluster/kubeconfig.ts'
 import { KUBELET_CONFIGURATION } from '../cluster/kubelet-config.ts'
 import { yamlOf } from '../cluster/yaml.ts'
-import type { KubeLease, KubeNode } from '../kube/index.ts'
+import type { KubeLease, KubeNode, KubeSigningRequest } from '../kube/index.ts'
 import { readNamedFile } from './common/setting-files.ts'
 import { createContainerRuntime, startKubelet } from './index.ts'
 import { type ControlPlane, startControlPlane } from './testing/control-plane.ts'
@@ -154,7 +153,7 @@ test('with serverTLSBootstrap, the kubelet serves only after an administrator ha
   await using _kubelet = await start(node)
   const name = await until(async () => {
     const query = { fieldSelector: 'spec.signerName=kubernetes.io/kubelet-serving' }
-    const { items } = await plane.admin.list<V1CertificateSigningRequest>(REQUESTS, query)
+    const { items } = await plane.admin.list<KubeSigningRequest>(REQUESTS, query)
     expect(items).toHaveLength(1)
     return items[0]?.metadata?.name ?? ''
   })

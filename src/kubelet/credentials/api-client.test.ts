@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { createServer, type Server } from 'node:https'
 import type { AddressInfo } from 'node:net'
-import type { TLSSocket } from 'node:tls'
+import { TLSSocket } from 'node:tls'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { type Authority, createAuthority } from '../../cluster/certificates.ts'
 import type { KubeClient } from '../../kube/index.ts'
@@ -24,7 +24,7 @@ beforeEach(async () => {
   const pair = await authority.issue({ commonName: 'api', usages: ['server'], names: ['lb'] })
   server = createServer({ ...pair, ca, requestCert: true, rejectUnauthorized: false })
   server.on('request', ({ headers, socket }, response) => {
-    const name = (socket as TLSSocket).getPeerCertificate().subject?.CN
+    const name = socket instanceof TLSSocket ? socket.getPeerCertificate().subject?.CN : undefined
     response.end(JSON.stringify(name ?? headers.authorization))
   })
   await once(server.listen(0, '127.0.0.1'), 'listening')

@@ -1,8 +1,8 @@
 /** Asks the cluster for a certificate, with a CertificateSigningRequest. */
-import type { V1CertificateSigningRequest } from '@kubernetes/client-node'
 import type { PemPair } from '../../cluster/index.ts'
 import { HalabError } from '../../errors.ts'
-import { type KubeClient, listAndWatch, startDeadline } from '../../kube/index.ts'
+import { listAndWatch, startDeadline } from '../../kube/index.ts'
+import type { KubeClient, KubeSigningRequest } from '../../kube/index.ts'
 import { SIGNING_WAIT_MS } from '../common/limits.ts'
 import type { LoopContext } from '../common/repeat.ts'
 import type { Journal } from '../logs/journal.ts'
@@ -40,7 +40,7 @@ export async function requestCertificate(
     organization: 'system:nodes',
     ...(wanted.use === 'server' && { names: [nodeName], addresses: [wanted.address] }),
   })
-  const { metadata } = await client.create<V1CertificateSigningRequest>(REQUESTS, {
+  const { metadata } = await client.create<KubeSigningRequest>(REQUESTS, {
     apiVersion: 'certificates.k8s.io/v1',
     kind: 'CertificateSigningRequest',
     metadata: { generateName: 'csr-' },
@@ -61,7 +61,7 @@ async function issued(context: LoopContext, client: KubeClient, name: string): P
   let certificate: string | undefined
   let outcome = 'was not approved in time'
 
-  function look(request: V1CertificateSigningRequest | undefined): void {
+  function look(request: KubeSigningRequest | undefined): void {
     const { conditions = [] } = request?.status ?? {}
     const refusal = conditions.find(({ type }) => type === 'Denied' || type === 'Failed')
     certificate = request?.status?.certificate
@@ -69,7 +69,7 @@ async function issued(context: LoopContext, client: KubeClient, name: string): P
     outcome = refusal ? `is ${refusal.type.toLowerCase()}: ${refusal.message}` : 'was deleted'
     decided.abort()
   }
-  await listAndWatch<V1CertificateSigningRequest>(
+  await listAndWatch<KubeSigningRequest>(
     client,
     REQUESTS,
     {

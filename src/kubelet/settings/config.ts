@@ -92,8 +92,8 @@ function isSet([name, value]: readonly [string, unknown]): boolean {
 export function configOf(fields: Fields): KubeletConfig {
   const { data, error } = Config.safeParse(Object.fromEntries([...fields].filter(isSet)))
   if (data) return data
-  const [{ path = [], message = '' } = {}] = error.issues
-  throw badSetting(`invalid configuration: ${path.join('.')}: ${message}`)
+  const [issue] = error.issues
+  throw badSetting(`invalid configuration: ${issue?.path.join('.')}: ${issue?.message}`)
 }
 
 /** Returns the names of the fields that are set, but have no effect on this kubelet. */
