@@ -68,7 +68,7 @@ export const lab = defineLab({
         'not-joined': ['kubeadm join refuses a machine that still has its old files.', RESET, JOIN],
         'join-unfinished': [
           'If kubeadm join is still running, wait for it. If it has failed, crictl ps -a and journalctl -u kubelet on cp-3 show why.',
-          'Before you try again, reset cp-3, delete its Node, and check that etcdctl member list shows two members.',
+          'Before you try again, reset cp-3, delete its Node, and check that etcdctl member list shows two members and that /var/lib/etcd on cp-3 is empty.',
         ],
         '*': [RESET, JOIN],
       },
