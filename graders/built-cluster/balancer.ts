@@ -1,0 +1,38 @@
+/** Checks the learner's HAProxy, which must be ready for all three API servers before any of them exists. */
+import { BALANCER, CONTROL_PLANES } from '../../labs/three-machines/drill-rules.ts'
+import {
+  type GraderContext,
+  type Verdict,
+  fail,
+  listed,
+  pass,
+  unanswered,
+} from '../../src/grading/index.ts'
+import { hasReached, isRunning } from './looks.ts'
+
+export async function balancerForwards(context: GraderContext): Promise<Verdict> {
+  const { history } = context
+  if (!isRunning(history, BALANCER, 'haproxy'))
+    return fail('not-running', 'HAProxy is not running on lb-1. Configure it, and start it.')
+  const latest = new Map(history.rotation(BALANCER).map((change) => [change.server, change]))
+  const servers = [...latest.values()].filter(({ removed }) => !removed)
+  const evidence = servers.flatMap((each) => each.evidence)
+  const missing = CONTROL_PLANES.filter((node) => !servers.some(({ server }) => server === node))
+  if (missing.length > 0) {
+    const message = `HAProxy has no server for ${listed(missing)}. List all three machines, and reload it.`
+    return fail('servers-missing', message, evidence)
+  }
+  const unchecked = servers.filter(({ check }) => check === 'none').map(({ server }) => server)
+  if (unchecked.length > 0) {
+    const message = `HAProxy does not check the health of ${listed(unchecked)}, so it would send clients to a machine that is off. Add health checks.`
+    return fail('no-health-checks', message, evidence)
+  }
+  const reached = await hasReached(context, 'workstation', 'lb:6443')
+  if (!reached.ok) return unanswered(reached)
+  return reached.value
+    ? pass('HAProxy listens at lb:6443, and checks all three machines.', evidence)
+    : fail(
+        'not-listening',
+        'HAProxy is running, but lb:6443 refuses connections. Bind its frontend to port 6443.',
+      )
+}

@@ -1,0 +1,78 @@
+/** Checks the result of `kubeadm init`, by the configuration that kubeadm has stored in the cluster. */
+import { CONTROL_PLANES, isServing, isWritable } from '../../labs/three-machines/drill-rules.ts'
+import {
+  type GraderContext,
+  type Verdict,
+  counted,
+  fail,
+  pass,
+  unanswered,
+} from '../../src/grading/index.ts'
+import { inCluster } from './looks.ts'
+
+const KUBEADM_CONFIG = '/api/v1/namespaces/kube-system/configmaps/kubeadm-config'
+/** The balancer by its name or its address. 6443 is kubeadm's default port. */
+const ENDPOINT = /^(lb|[\d.]+\.10)(:6443)?$/
+const ETCD_HOSTS = 3
+
+interface ConfigMap {
+  readonly data?: { readonly ClusterConfiguration?: string }
+}
+
+export function clusterCreated(context: GraderContext): Verdict | Promise<Verdict> {
+  const { history, query, topology } = context
+  return inCluster(context, async (beganMs) => {
+    const unfinished = (why: string) =>
+      fail(
+        'init-unfinished',
+        `The cluster has its certificates, but ${why}. Wait for kubeadm init, or read its error.`,
+      )
+    if (!CONTROL_PLANES.some((node) => isServing(history, node, beganMs)))
+      return unfinished('no API server is ready')
+    const stored = await query.get<ConfigMap>(KUBEADM_CONFIG)
+    if (!stored.ok)
+      return stored.status === 404
+        ? unfinished('kubeadm has not stored its configuration')
+        : unanswered(stored)
+    const config = stored.value.data?.ClusterConfiguration ?? ''
+    const mistake =
+      wrongEndpoint(config) ?? (topology.etcd === 'external' ? wrongEtcd(config) : null)
+    if (mistake) return mistake
+    return isWritable(history, beganMs)
+      ? pass('The cluster accepts writes through its endpoint lb:6443.')
+      : fail(
+          'endpoint-silent',
+          'An API server is ready, but writes through lb:6443 fail, so no machine can join. Check HAProxy on lb-1.',
+        )
+  })
+}
+
+function wrongEndpoint(config: string): Verdict | null {
+  const endpoint = /^controlPlaneEndpoint: "?([^\s"]{1,100})/m.exec(config)?.[1]
+  const again = 'Run kubeadm reset, and create the cluster with the endpoint lb:6443.'
+  if (endpoint === undefined)
+    return fail(
+      'no-endpoint',
+      `The cluster has no control plane endpoint, so it cannot get a second control plane node. ${again}`,
+    )
+  if (ENDPOINT.test(endpoint)) return null
+  return fail(
+    'wrong-endpoint',
+    `The cluster's endpoint is ${endpoint}, so its clients depend on that machine. ${again}`,
+  )
+}
+
+function wrongEtcd(config: string): Verdict | null {
+  if (!/^ {2}external:/m.test(config))
+    return fail(
+      'stacked-etcd',
+      'kubeadm has started an etcd of its own. Run kubeadm reset, and create the cluster with etcd.external in its configuration.',
+    )
+  // Only the endpoints of etcd are lists of URLs in this configuration.
+  const hosts = new Set(config.match(/^ {4}- https:\/\/\S+/gm)).size
+  if (hosts >= ETCD_HOSTS) return null
+  return fail(
+    'etcd-hosts-missing',
+    `The API servers know only ${counted(hosts, 'etcd host')} of three. Create the cluster again, with all three as endpoints.`,
+  )
+}

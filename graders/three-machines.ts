@@ -1,0 +1,19 @@
+import { defineGrader } from '../src/grading/index.ts'
+import { balancerForwards } from './built-cluster/balancer.ts'
+import { dnsIsSpread } from './built-cluster/dns.ts'
+import { survivedDrill } from './built-cluster/drill.ts'
+import { clusterCreated } from './built-cluster/init.ts'
+import { controlPlanesJoined, workerJoined } from './built-cluster/join.ts'
+import { observed } from './built-cluster/looks.ts'
+
+export const grader = defineGrader({
+  lab: 'three-machines',
+  tasks: {
+    balancer: observed(balancerForwards),
+    init: observed(clusterCreated),
+    'control-planes': observed(controlPlanesJoined),
+    worker: observed(workerJoined),
+    dns: observed(dnsIsSpread),
+    survives: observed(survivedDrill),
+  },
+})

@@ -1,0 +1,71 @@
+import { type TaskSpec, defineLab } from '../../src/grading/index.ts'
+import { runDrills } from '../three-machines/drill.ts'
+import {
+  BALANCER_TASK,
+  INIT_TASK,
+  JOIN_TASKS,
+  NOT_ON_KIND,
+  START_AGAIN,
+} from '../three-machines/tasks.ts'
+
+const WIPE =
+  'On each host, move etcd.yaml out of /etc/kubernetes/manifests, and delete /var/lib/etcd/member when etcd has stopped. Then run kubeadm init phase etcd local again.'
+
+const ETCD_TASK: TaskSpec = {
+  id: 'etcd',
+  title: 'Run one etcd cluster on etcd-1, etcd-2 and etcd-3',
+  points: 3,
+  kind: 'do',
+  hints: {
+    'not-running': [
+      'etcd is a static Pod here, so the kubelet must run. Does systemctl status kubelet on that host say so?',
+      'A kubelet without a cluster needs the drop-in of the lesson, then systemctl daemon-reload and systemctl restart kubelet.',
+      'kubeadm init phase etcd local --config /root/etcd.yaml writes the manifest. If etcd exits, crictl ps -a and crictl logs show why.',
+    ],
+    'separate-clusters': [
+      'By default, kubeadm lists only the host itself in initial-cluster, so each member starts a cluster of its own.',
+      'Set initial-cluster to all three members in each configuration. etcd reads it only while its data directory is empty.',
+      WIPE,
+    ],
+    'no-answer': [
+      'The members accept each other only if one authority has signed all their certificates. Compare sha256sum /etc/kubernetes/pki/etcd/ca.crt on the three hosts.',
+      'Create the authority once, on etcd-1, and sign the certificates of all hosts there. Leave its key on etcd-1: the lab signs its own certificate with it.',
+      WIPE,
+    ],
+    '*': ['crictl ps -a and crictl logs on a host show what its etcd is doing.'],
+  },
+}
+
+export const lab = defineLab({
+  id: 'three-machines-external-etcd',
+  title: 'Three empty machines, with external etcd',
+  module: 'production',
+  minutes: 30,
+  topology: { controlPlanes: 3, workers: 1, etcd: 'external', balancers: 1 },
+  cluster: 'empty',
+  addons: ['kubeadm', 'dns'],
+  setup: async () => {},
+  direct: runDrills,
+  engines: ['namespaces'],
+  notOn: { kind: NOT_ON_KIND },
+  tasks: [
+    ETCD_TASK,
+    BALANCER_TASK,
+    {
+      ...INIT_TASK,
+      hints: {
+        ...INIT_TASK.hints,
+        'stacked-etcd': [
+          'kubeadm starts an etcd of its own unless its configuration has etcd.external. There is no flag for that.',
+          START_AGAIN,
+        ],
+        'etcd-hosts-missing': [
+          'An API server connects only to the endpoints in its configuration. It does not learn the others from etcd.',
+          'kubeadm reset leaves an external etcd as it is. Empty it with etcdctl del --prefix /registry before the next kubeadm init.',
+          START_AGAIN,
+        ],
+      },
+    },
+    ...JOIN_TASKS,
+  ],
+})

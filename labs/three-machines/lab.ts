@@ -1,0 +1,18 @@
+import { defineLab } from '../../src/grading/index.ts'
+import { runDrills } from './drill.ts'
+import { BALANCER_TASK, INIT_TASK, JOIN_TASKS, NOT_ON_KIND } from './tasks.ts'
+
+export const lab = defineLab({
+  id: 'three-machines',
+  title: 'Three empty machines',
+  module: 'production',
+  minutes: 25,
+  topology: { controlPlanes: 3, workers: 1, etcd: 'stacked', balancers: 1 },
+  cluster: 'empty',
+  addons: ['kubeadm', 'dns'],
+  setup: async () => {},
+  direct: runDrills,
+  engines: ['namespaces'],
+  notOn: { kind: NOT_ON_KIND },
+  tasks: [BALANCER_TASK, INIT_TASK, ...JOIN_TASKS],
+})
