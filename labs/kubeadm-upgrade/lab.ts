@@ -1,0 +1,147 @@
+import { type SetupContext, defineLab } from '../../src/grading/index.ts'
+import { noteVersions, TARGET } from './versions.ts'
+
+const INSTALL_KUBEADM = `apt-mark unhold kubeadm && apt-get install -y kubeadm='${TARGET}-*' && apt-mark hold kubeadm`
+const IGNORE = '--ignore-preflight-errors=SystemVerification'
+const APPLY = `On cp-1: ${INSTALL_KUBEADM} && kubeadm upgrade apply v${TARGET} ${IGNORE}`
+const UPGRADE_NODE = `On cp-2, and on cp-3 when that has finished: ${INSTALL_KUBEADM} && kubeadm upgrade node ${IGNORE}`
+const KUBELET = `Run kubectl drain NODE --ignore-daemonsets. On the node: apt-mark unhold kubelet && apt-get install -y kubelet='${TARGET}-*' && systemctl restart kubelet. Then run kubectl uncordon NODE.`
+const NEXT =
+  'A kubelet may not be newer than any API server that it uses. The kubelet of a control plane node uses the one on its own node: lab answer next-kubelet "Only that of cp-1"'
+
+/** Hints for a task that is decided when the other tasks are done. */
+const LATER = ['Continue with the other tasks. This one is decided when every node is upgraded.']
+
+export const lab = defineLab({
+  id: 'kubeadm-upgrade',
+  title: 'Upgrade without downtime',
+  module: 'production',
+  minutes: 35,
+  topology: { controlPlanes: 3, workers: 2, etcd: 'stacked', balancers: 1 },
+  addons: ['kubernetes-previous', 'dns'],
+  setup,
+  direct: noteVersions,
+  engines: ['namespaces'],
+  notOn: { kind: 'A node image of kind has only one version of Kubernetes.' },
+  tasks: [
+    {
+      id: 'writes-continued',
+      title: 'Upgrade every node without a pause in writes longer than 10 s',
+      points: 2,
+      kind: 'do',
+      hints: {
+        'not-done-yet': LATER,
+        'writes-stopped': [
+          'Writes need two of the three etcd members, and an API server. Were two nodes busy at the same time?',
+          'lab evidence --kind api shows when writes failed, and lab evidence --kind process shows what stopped before.',
+          'Run lab reset. Then let kubeadm finish on each node before you start it on the next.',
+        ],
+        '*': ['Let kubeadm finish on each node before you start it on the next.'],
+      },
+    },
+    {
+      id: 'first-node',
+      title: 'Upgrade the first control plane node with kubeadm',
+      points: 2,
+      kind: 'do',
+      hints: {
+        'not-upgraded': [
+          'kubeadm cannot install a minor version that is newer than its own. Install the new kubeadm first.',
+          'kubeadm upgrade plan checks the cluster, and prints the command that upgrades it.',
+          APPLY,
+        ],
+        'old-configuration': [
+          'kubeadm stores the version of the cluster in the ConfigMap kubeadm-config. Other nodes read it there.',
+          'A new image in a manifest changes neither that ConfigMap nor the flags, certificates and addons.',
+          APPLY,
+        ],
+        '*': [APPLY],
+      },
+    },
+    {
+      id: 'next-kubelet',
+      title: 'Only the control plane of cp-1 is upgraded. Which kubelets may be upgraded now?',
+      points: 1,
+      kind: 'question',
+      choices: ['Only that of cp-1', 'Those of cp-1 and the workers', 'All of them'],
+      sameInEveryRun: true,
+      hints: {
+        'wrong-answer': [
+          'Which API servers can each kubelet reach?',
+          'Compare the output of grep server: /etc/kubernetes/kubelet.conf on cp-1, cp-2 and w-1.',
+          NEXT,
+        ],
+        '*': [
+          'grep server: /etc/kubernetes/kubelet.conf shows which address a kubelet uses.',
+          NEXT,
+        ],
+      },
+    },
+    {
+      id: 'control-plane',
+      title: 'Upgrade the other control plane nodes, one at a time',
+      points: 2,
+      kind: 'do',
+      hints: {
+        'not-upgraded': [
+          'Only the first node needs kubeadm upgrade apply. The others read the new version from the cluster.',
+          UPGRADE_NODE,
+        ],
+        'old-addons': [
+          'kubeadm upgrades kube-proxy and CoreDNS when it finishes on the last control plane node.',
+          'If kubeadm has ended, run kubeadm upgrade node again on that node.',
+        ],
+        together: [
+          'kubeadm restarts etcd on each node. With two members down, the third has no quorum.',
+          'Run lab reset. Then let kubeadm finish on each node before you start it on the next.',
+        ],
+        '*': [UPGRADE_NODE],
+      },
+    },
+    {
+      id: 'kubelets',
+      title: 'Upgrade every kubelet, but never before its API servers',
+      points: 2,
+      kind: 'do',
+      hints: {
+        'old-kubelet': [
+          'kubeadm does not install the kubelet. It is a package of its own.',
+          'kubectl get nodes shows the version that runs. A new package has no effect until the kubelet restarts.',
+          KUBELET,
+        ],
+        'kubelet-too-new': [
+          'A new kubelet may use fields that an old API server does not know.',
+          'The kubelet of a worker uses the load balancer, so it has to wait for all three API servers.',
+          'Run lab reset. Then upgrade the control plane on all three nodes before the kubelets.',
+        ],
+        'not-in-service': [
+          'A node stays unschedulable after a drain.',
+          'kubectl get nodes shows which node is not Ready, or has SchedulingDisabled.',
+          'kubectl uncordon NODE',
+        ],
+        '*': [KUBELET],
+      },
+    },
+    {
+      id: 'drained',
+      title: 'Drain every node before its kubelet is upgraded',
+      points: 1,
+      kind: 'do',
+      hints: {
+        'not-done-yet': [KUBELET],
+        'not-drained': [
+          'Kubernetes does not support a new minor version of the kubelet under running Pods.',
+          'kubectl cordon only keeps new Pods away. kubectl drain also evicts those that are there.',
+          'Run lab reset. Then run kubectl drain NODE --ignore-daemonsets before you restart a kubelet.',
+        ],
+        '*': [KUBELET],
+      },
+    },
+  ],
+})
+
+/** Installs an application, so that the workers have Pods to drain. */
+async function setup({ apply, exec }: SetupContext): Promise<void> {
+  await apply('web.yaml')
+  await exec('workstation', ['kubectl', 'rollout', 'status', 'deployment/web', '--timeout=60s'])
+}
