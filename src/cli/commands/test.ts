@@ -14,7 +14,7 @@ import { add, NOTHING, type Tally } from '../test-run/tally.ts'
 /** Time limit for all stages on two cores. A runner that hangs has to fail, not run all night. */
 const BUDGET_MINUTES = 90
 /** The last stages start few labs in the final minutes, so that there is time for second tries and for the report. */
-const LAST_LABS_MINUTES = 15
+const LAST_LABS_MINUTES = 17
 
 interface TestOptions {
   /** Names of the stages to run. If the list is empty, all stages are run. */

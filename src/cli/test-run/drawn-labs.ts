@@ -19,6 +19,8 @@ interface Drawable {
   readonly addons?: readonly Addon[]
 }
 
+export const isLong = ({ module }: Drawable): boolean => module === LONG_MODULE
+
 const hash = (text: string): string => createHash('sha256').update(text).digest('hex')
 
 /**
@@ -27,9 +29,7 @@ const hash = (text: string): string => createHash('sha256').update(text).digest(
  * same key gives the same labs.
  */
 export function drawLabs(labs: readonly Drawable[], key: string): readonly string[] {
-  const { long = [], short = [] } = Object.groupBy(labs, ({ module }) =>
-    module === LONG_MODULE ? 'long' : 'short',
-  )
+  const { long = [], short = [] } = Object.groupBy(labs, (lab) => (isLong(lab) ? 'long' : 'short'))
   const first = draw(long, 1, key)
   const others = draw(short, Math.max(0, Math.ceil(short.length / ONE_IN) - first.length), key)
   return [...first, ...others].map(({ id }) => id)

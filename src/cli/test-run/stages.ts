@@ -7,7 +7,7 @@ import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { checkoutDir } from '../../paths.ts'
 import { runTool, type RunnerOptions } from './child.ts'
-import { drawLabs, keyOfCommit, testedLabs } from './drawn-labs.ts'
+import { drawLabs, isLong, keyOfCommit, testedLabs } from './drawn-labs.ts'
 import {
   readGate,
   readLessons,
@@ -50,7 +50,11 @@ export const stages: readonly Stage[] = [
   playwright(),
   lessons(),
   // The gate of all labs takes too long for every commit. `halab verify` runs it.
-  gate('gate', [], async (key) => drawLabs(await testedLabs(key), key)),
+  gate('gate', [], async (key, isLate) => {
+    // A run of a long lab that starts in the last minutes would not end in time.
+    const labs = (await testedLabs(key)).filter((lab) => !(isLate && isLong(lab)))
+    return drawLabs(labs, key)
+  }),
   gate('example', ['--course', 'examples/team-course'], async () => []),
 ]
 
@@ -128,7 +132,7 @@ function lessons(): Stage {
 function gate(
   name: string,
   course: readonly string[],
-  choose: (key: string) => Promise<readonly string[]>,
+  choose: (key: string, isLate: boolean) => Promise<readonly string[]>,
 ): Stage {
   return {
     name,
@@ -136,7 +140,8 @@ function gate(
       const key = await keyOfCommit()
       const run = (words: readonly string[]) =>
         halab(['verify', ...words, ...course, '--sample', key, '--json'], context)
-      const { exitCode, stdout } = await run([...(await choose(key)), ...firstTry(context)])
+      const labs = await choose(key, minutesLeft(context) < 1)
+      const { exitCode, stdout } = await run([...labs, ...firstTry(context)])
       const first = readGate(stdout)
       const wrong = wrongLabs(first ?? [])
       const again =
