@@ -6,6 +6,8 @@ const QUOTA_BYTES = 16 * 2 ** 20
 const REPORT_BYTES = 700_000
 /** The number of reports. They need more space than the quota allows, so etcd refuses the last ones. */
 const REPORTS = 30
+/** Time limit for writing all reports. That takes seconds, but more than a minute beside two other labs on two cores. */
+const FILL_LIMIT_MS = 180_000
 const TEAMS = ['billing', 'shipping', 'search', 'returns'] as const
 
 const COMPACT =
@@ -133,7 +135,8 @@ async function fillUp(setup: SetupContext): Promise<void> {
   })
   const items = Array.from({ length: REPORTS }, (_, i) => report(i + 1))
   // etcd is expected to refuse some of these writes, so the command may fail.
-  await setup.exec('workstation', ['sh', '-c', 'kubectl replace -f - || true'], {
+  await setup.exec('workstation', ['sh', '-c', 'kubectl replace --validate=false -f - || true'], {
+    timeoutMs: FILL_LIMIT_MS,
     input: JSON.stringify({ apiVersion: 'v1', kind: 'List', items }),
   })
   await setup.until('the alarm NOSPACE', async () =>
