@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest'
 import { TARGET, TOPIC } from '../labs/kubeadm-upgrade/versions.ts'
-import { CURRENT, PREVIOUS } from '../src/cluster/releases.ts'
 import { createEvidenceLog } from '../src/grading/evidence-log.fixture.ts'
 import type { LiveQuery } from '../src/grading/index.ts'
 import { judged } from '../src/grading/judged.fixture.ts'
 import { grader } from './kubeadm-upgrade.ts'
-import { CONTROL_PLANES, NODES } from './kubeadm-upgrade/progress.ts'
+import { CONTROL_PLANES, evidenceOf, NODES } from './kubeadm-upgrade/progress.ts'
+import versions from '../toolchain/versions.json' with { type: 'json' }
 
-const OLD = PREVIOUS.version
+const OLD = versions['kubernetes-previous'].version
 
 /** A ready lab with a Pod of web on w-1. Each step takes a second. */
 function lab() {
@@ -49,6 +49,7 @@ function lab() {
     uncordon(node)
   }
   return {
+    history: log.history,
     ...{ stored, runs, cordon, uncordon, controlPlane, drain, kubelet },
     /** Lets time pass in which writes succeed or fail. */
     writes(forMs: number, ok: boolean): void {
@@ -61,7 +62,7 @@ function lab() {
 }
 
 it('upgrades to the version that halab installs', () => {
-  expect(TARGET).toBe(CURRENT.version)
+  expect(TARGET).toBe(versions.kubernetes.version)
 })
 
 it('passes an upgrade in the order of the official guide', async () => {
@@ -79,6 +80,13 @@ it('passes an upgrade in the order of the official guide', async () => {
   writes(1000, true)
   for (const task of ['first-node', 'control-plane', 'kubelets', 'drained', 'writes-continued'])
     expect(await verdict(task)).toBe('pass ok')
+})
+
+it('names the lines of evidence about the versions of a node', () => {
+  const { controlPlane, history } = lab()
+  controlPlane('cp-1')
+  controlPlane('cp-2')
+  expect(evidenceOf(history, ['cp-2'])).toEqual(Array(4).fill(expect.any(Number)))
 })
 
 it('does not count a node whose API server was rolled back', async () => {

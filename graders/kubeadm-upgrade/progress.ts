@@ -45,5 +45,5 @@ export function withOldKubelet(history: History): readonly string[] {
 
 /** The lines of evidence about the versions on these nodes. */
 export function evidenceOf(history: History, nodes: readonly string[]): readonly number[] {
-  return nodes.flatMap((node) => changesOf(history, node).map(({ n }) => n))
+  return nodes.flatMap((node) => changesOf(history, node).flatMap(({ evidence }) => evidence))
 }
