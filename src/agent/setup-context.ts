@@ -79,13 +79,15 @@ export function setupContext(
       await exec(node, argv, { input: content }, ['write-file', path, ...bits])
     },
     async unit(node, verb, name) {
-      const found = services.get(node)?.init
-      const result = found && (await controlUnit(found, verb, name, by))
       const argv = ['systemctl', verb, name]
-      lab.log.append({ kind: 'command', node, argv, exitCode: result?.ok ? 0 : 1, by })
-      if (result?.ok) return
-      const why = result?.why ?? 'there is no such node'
-      throw new HalabError('setup-failed', `${who}: ${argv.join(' ')} on ${node} failed: ${why}`)
+      const init = services.get(node)?.init
+      // The nodes of the engine kind have a real systemd.
+      if (!init) return void (await exec(node, argv))
+      const result = await controlUnit(init, verb, name, by)
+      lab.log.append({ kind: 'command', node, argv, exitCode: result.ok ? 0 : 1, by })
+      if (result.ok) return
+      const message = `${who}: ${argv.join(' ')} on ${node} failed: ${result.why}`
+      throw new HalabError('setup-failed', message)
     },
     async apply(file) {
       const input = await readTextFile(`${folder}/${file}`)
