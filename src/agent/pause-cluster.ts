@@ -20,9 +20,11 @@ export interface ClusterToPause {
 }
 
 export interface PausedCluster {
+  /** Begins to give the lab's memory back to the machine, if that has swap. `resume` then takes longer. */
+  pageOut(): void
   /**
    * Resumes the lab. Resolves only when everything works as before the pause, so that the lab is not reported as ready
-   * too early.
+   * too early. Throws `no-memory` if the lab is in swap and does not fit into memory; it then stays paused.
    */
   resume(signal: AbortSignal): Promise<void>
 }
@@ -56,7 +58,15 @@ export async function pauseCluster(parts: ClusterToPause): Promise<PausedCluster
     await resume(new AbortController().signal)
     throw error
   }
-  return { resume }
+  return {
+    pageOut: () => booted.cluster.swap?.pageOut(),
+    async resume(signal) {
+      // Nothing continues before its memory is back. A leader that had to wait for its pages could miss its heartbeats.
+      await booted.cluster.swap?.pageIn()
+      signal.throwIfAborted()
+      await resume(signal)
+    },
+  }
 }
 
 /**

@@ -35,7 +35,7 @@ export interface LabPauser {
   /** Pauses the lab on request. Throws `lab-not-ready`. */
   pause(by?: PauseReason): Promise<void>
   pauseIfIdle(): Promise<void>
-  /** Resumes a paused lab. Throws `not-paused`. */
+  /** Resumes a paused lab. Throws `not-paused`, `no-memory`. */
   resume(): Promise<void>
   /** Pauses a prewarmed lab after its setup, until it is claimed. */
   keep(): Promise<void>
@@ -69,6 +69,8 @@ export function createPauser(lab: PausableLab): LabPauser {
     if (!standstill) return
     paused = why
     status.to('paused', why?.by)
+    // A prewarmed lab stays in memory, because it has to start at once.
+    if (why?.by !== 'pool') standstill.pageOut()
   }
   const resume = async () => {
     await standstill?.resume(lab.boot())

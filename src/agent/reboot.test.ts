@@ -21,7 +21,7 @@ vi.mock(import('./boot/ready.ts'), async (original) => {
   return { ...(await original()), untilUsable: async () => {}, untilReady: async () => {} }
 })
 vi.mock(import('./pause-cluster.ts'), () => {
-  return { pauseCluster: async () => ({ resume: async () => {} }) }
+  return { pauseCluster: async () => ({ pageOut() {}, resume: async () => {} }) }
 })
 vi.mock(import('./recorder/index.ts'), () => {
   return { startRecorder: () => ({ ...NOTHING, held: () => [] }) as unknown as Recorder }

@@ -96,6 +96,15 @@ export interface Cluster extends AsyncDisposable {
    * that depends on their roles.
    */
   resume(held: readonly SuspendedComponent[]): Promise<void>
+  /** Absent if the engine cannot move a paused cluster to swap. */
+  readonly swap?: Swap
+}
+
+export interface Swap {
+  /** Begins to move the memory of the paused cluster to swap, if the machine allows that. */
+  pageOut(): void
+  /** Stops `pageOut`, and brings the memory of all processes back. They stay paused. Throws `no-memory`. */
+  pageIn(): Promise<void>
 }
 
 export interface SuspendedComponent {

@@ -1,7 +1,7 @@
 /**
- * Control groups for the labs of a class. The kernel shares the processors equally between groups, whatever runs in
- * them, and limits their memory. Only version 2 is used for memory. Where this user may not create groups, labs are only
- * separated by the kernel's shares for sessions.
+ * Control groups for labs. In a class, the kernel shares the processors equally between groups, whatever runs in them,
+ * and version 2 limits their memory. Where this user may not create groups, labs are only separated by the kernel's
+ * shares for sessions. On a machine with swap, a group also lets a paused lab give its memory back.
  */
 import { createHash } from 'node:crypto'
 import { existsSync } from 'node:fs'
@@ -35,14 +35,10 @@ export async function createGroup(
   if (parent === undefined) return undefined
   const group = join(parent, nameOf(runFolder))
   try {
-    // Version 2 has these controllers in a group only if its parent passes them on.
-    const passed = join(parent, 'cgroup.subtree_control')
-    if (existsSync(passed))
-      for (const controller of ['+cpu', '+memory'])
-        await writeFile(passed, controller).catch(() => undefined)
+    await passOn(parent, ['cpu', 'memory'])
     await mkdir(group)
-    const memory = join(group, 'memory.max')
-    if (memoryBytes !== null && existsSync(memory)) await writeFile(memory, String(memoryBytes))
+    for (const limit of [join(group, 'memory.max'), join(group, 'memory.swap.max')])
+      if (memoryBytes !== null && existsSync(limit)) await writeFile(limit, String(memoryBytes))
     return group
   } catch {
     await rmdir(group).catch(() => undefined)
@@ -50,20 +46,60 @@ export async function createGroup(
   }
 }
 
-/** Removes the group of an ended lab, if `enter.sh` was killed before it could do this. */
+/**
+ * Creates the group that counts a lab's memory, unless `createGroup` has done that. Returns the file with which the
+ * kernel takes this memory back; undefined if this user may not create the group, or if the kernel has no such file
+ * (version 2 before Linux 5.19).
+ */
+export async function createMemoryGroup(
+  runFolder: string,
+  place?: Place,
+): Promise<string | undefined> {
+  const { root, own } = place ?? (await placeHere())
+  const parent = memoryParentIn(root, own)
+  if (parent === undefined) return undefined
+  const group = join(parent, nameOf(runFolder))
+  await passOn(parent, ['memory'])
+  const isNew = await mkdir(group).then(
+    () => true,
+    () => false,
+  )
+  const file = join(group, isUnified(root) ? 'memory.reclaim' : 'memory.force_empty')
+  if (existsSync(file)) return file
+  if (isNew) await rmdir(group).catch(() => undefined)
+  return undefined
+}
+
+/** Removes the groups of an ended lab, if `enter.sh` was killed before it could do this. */
 export async function removeGroup(runFolder: string): Promise<void> {
   const { root, own } = await placeHere()
-  const parent = parentIn(root, own)
-  if (parent !== undefined) await rmdir(join(parent, nameOf(runFolder))).catch(() => undefined)
+  for (const parent of [parentIn(root, own), memoryParentIn(root, own)])
+    if (parent !== undefined) await rmdir(join(parent, nameOf(runFolder))).catch(() => undefined)
 }
+
+/** Version 2 has a controller in a group only if its parent passes it on. */
+async function passOn(parent: string, controllers: readonly string[]): Promise<void> {
+  const passed = join(parent, 'cgroup.subtree_control')
+  if (!existsSync(passed)) return
+  for (const name of controllers) await writeFile(passed, `+${name}`).catch(() => undefined)
+}
+
+const isUnified = (root: string) => existsSync(join(root, 'cgroup.controllers'))
 
 /** Returns the folder for the groups of labs: version 2 if this machine uses it for the processors, otherwise version 1. */
 function parentIn(root: string, own: string): string | undefined {
-  const [unified, folder] = existsSync(join(root, 'cgroup.controllers'))
+  const [unified, folder] = isUnified(root)
     ? [/^0::(.*)$/m, root]
     : [/^\d+:(?:\w+,)*cpu(?:,\w+)*:(.*)$/m, join(root, 'cpu')]
   const path = unified.exec(own)?.[1]
   return path === undefined ? undefined : join(folder, dirname(path))
+}
+
+/** Version 1 allows groups below one that has processes. There, the memory limit of this process covers its labs, too. */
+function memoryParentIn(root: string, own: string): string | undefined {
+  if (isUnified(root)) return parentIn(root, own)
+  const path = /^\d+:memory:(.*)$/m.exec(own)?.[1]
+  return path === undefined ? undefined : join(root, 'memory', path)
 }
 
 /** Two users, or a user and a test, can have labs with the same name. */

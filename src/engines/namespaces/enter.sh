@@ -89,13 +89,23 @@ lend() {
   chown 1 "$HALAB_L_RUN" "$HALAB_L_RUN/run.json" "$HALAB_L_ARCHIVE"
 }
 
+# Joins the group that counts the lab's memory, and opens as descriptor 3 the file with which the agent gives that memory
+# back during a pause.
+join_memory_group() {
+  echo 0 >"${HALAB_L_RECLAIM%/*}/cgroup.procs" && command exec 3>"$HALAB_L_RECLAIM"
+}
+
 # This is a function, so that the shell reads it whole before it runs: this file may be replaced while the shell waits.
 main() {
   case $1 in
   watch)
     set +e
+    # A page of a file counts for the group that reads it first. Read the programs from outside the lab's group, so that
+    # a paused lab does not take their pages from all other labs.
+    if [ -n "${HALAB_L_RECLAIM:-}" ]; then cat "$HALAB_L_NODE" "$HALAB_L_BIN"/* >/dev/null 2>&1 & fi
     (
       # Only this subshell joins the control group, so that the group is empty when the lab has ended.
+      [ -z "${HALAB_L_RECLAIM:-}" ] || join_memory_group || unset HALAB_L_RECLAIM
       [ -z "${HALAB_L_GROUP:-}" ] || echo 0 >"$HALAB_L_GROUP/cgroup.procs"
       [ "$HALAB_L_OOM_SCORE" = 0 ] || echo "$HALAB_L_OOM_SCORE" >/proc/self/oom_score_adj
       if [ "$(id -u)" = 0 ]; then
@@ -108,6 +118,7 @@ main() {
     )
     [ -z "${HALAB_L_SUBUID:-}" ] || with_lab_uid "$0" own "$HALAB_L_RUN" "$HALAB_L_ARCHIVE"
     [ -z "${HALAB_L_GROUP:-}" ] || rmdir "$HALAB_L_GROUP"
+    [ ! -e "${HALAB_L_RECLAIM:-}" ] || rmdir "${HALAB_L_RECLAIM%/*}"
     # An agent that ends normally removes its socket itself. This also removes the socket of an agent that was killed.
     rm -rf "$HALAB_L_RUN"
     ;;

@@ -17,6 +17,7 @@ import { paths } from './paths.ts'
 import { allPids, pss } from './proc.ts'
 import { scanProcesses } from './scan.ts'
 import { support } from './support.ts'
+import { createSwap } from './swap/index.ts'
 
 export const namespacesEngine: Engine = {
   name: 'namespaces',
@@ -59,7 +60,7 @@ export const namespacesEngine: Engine = {
     const scan = scanProcesses(nodes, io)
     signal.addEventListener('abort', () => scan.stop(), { once: true })
     await Promise.all([...nodes.values()].map((node) => prepareFolders(node)))
-    return cluster(nodes, scan)
+    return { ...cluster(nodes, scan), swap: createSwap(signal) }
   },
 }
 

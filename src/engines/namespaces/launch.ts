@@ -12,11 +12,12 @@ import { HalabError } from '../../errors.ts'
 import { checkoutDir } from '../../paths.ts'
 import { thisMachine, type SetFolders } from '../../toolchain/index.ts'
 import type { App } from '../app.ts'
-import { createGroup } from './control-group.ts'
+import { createGroup, createMemoryGroup } from './control-group.ts'
 import { environmentOf, freeLabIds, freeRootUid } from './lab-user.ts'
 import { LAB_LIMITS } from './limits.ts'
 import { demandOwnModules } from './own-modules.ts'
 import { paths } from './paths.ts'
+import { meminfo } from './swap/meminfo.ts'
 
 export interface LaunchFolders {
   readonly app: App
@@ -46,6 +47,8 @@ export async function launchInNamespaces(folders: LaunchFolders): Promise<number
   const user = await userOf(folders)
   const limits = folders.inClass ? LAB_LIMITS.inClass : LAB_LIMITS.alone
   const group = folders.inClass ? await createGroup(folders.run, limits.memoryBytes) : undefined
+  const maySwap = folders.hasLearner && meminfo().swap > 0
+  const reclaim = maySwap ? await createMemoryGroup(folders.run) : undefined
   const log = openSync(join(folders.archive, 'agent.log'), 'a', 0o600)
   try {
     const sets = [...setMounts(folders.sets), ...linkerdMount()]
@@ -75,6 +78,7 @@ export async function launchInNamespaces(folders: LaunchFolders): Promise<number
           HALAB_L_FILES_BYTES: String(limits.filesBytes),
           HALAB_L_OOM_SCORE: String(limits.oomScore),
           ...(group !== undefined && { HALAB_L_GROUP: group }),
+          ...(reclaim !== undefined && { HALAB_L_RECLAIM: reclaim }),
           ...user,
         },
       },
