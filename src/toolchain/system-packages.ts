@@ -70,7 +70,7 @@ export const systemPackages: readonly SystemPackage[] = [
   { name: 'haproxy', use: 'lab', files: [program('haproxy')] },
   { name: 'nftables', use: 'lab', files: [program('nft')] },
   { name: 'socat', use: 'lab', files: [program('socat')] },
-  // The web server of labs is written in Perl.
+  // The relays and the web server of labs are written in Perl.
   { name: 'perl-base', use: 'lab', files: [program('perl')] },
   { name: 'keepalived', use: 'lab', files: [program('keepalived')] },
   { name: 'openssl', use: 'lab', files: [program('openssl')] },

@@ -39,7 +39,7 @@ import {
   readStart,
   trySignal,
 } from './proc.ts'
-import { createRelays, type Relays } from './relays.ts'
+import { createRelays, type Relays } from './relays/index.ts'
 import { createStops } from './stops.ts'
 import { startTracked, type TrackedProcess } from './tracked-process.ts'
 import { usageOf } from './usage.ts'
