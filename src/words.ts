@@ -26,15 +26,13 @@ export function spanWords(minutes: number): string {
   return rest === 0 ? `${hours} h` : `${hours} h ${rest} min`
 }
 
-const CLOCK = new Intl.DateTimeFormat('en-GB', { hour: '2-digit', minute: '2-digit' })
-const DAY_AND_CLOCK = new Intl.DateTimeFormat('en-GB', {
-  ...{ weekday: 'short', day: 'numeric', month: 'short' },
-  ...{ hour: '2-digit', minute: '2-digit' },
-})
+// These are not formatters, because making the first one takes 20 ms, and every lab and command imports this file.
+const CLOCK = { hour: '2-digit', minute: '2-digit' } as const
+const DAY_AND_CLOCK = { weekday: 'short', day: 'numeric', month: 'short', ...CLOCK } as const
 
 /** Writes a time of today as `17:00`, and any other as `Wed 23 Dec, 17:00`, in the time zone of this machine. */
 export function clockWords(iso: string, nowMs = Date.now()): string {
   const time = new Date(iso)
   const isToday = time.toDateString() === new Date(nowMs).toDateString()
-  return (isToday ? CLOCK : DAY_AND_CLOCK).format(time)
+  return time.toLocaleString('en-GB', isToday ? CLOCK : DAY_AND_CLOCK)
 }

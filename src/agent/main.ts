@@ -30,6 +30,8 @@ async function lab(labRun: RunFile & { lab: string }): Promise<void> {
   const { serveApi } = await import('./api/server.ts')
   await mkdir(paths.learnerSockets, { recursive: true })
   const opened = await openLab(labRun, files)
+  // Node keeps a copy of what it has read from the compile cache until this call.
+  flushCompileCache()
   await using api = await serveApi(opened, {
     host: `${paths.run}/agent.sock`,
     learner: `${paths.learnerSockets}/lab.sock`,
@@ -58,11 +60,14 @@ async function prepare({ prepares = [], programs = [] }: RunFile): Promise<void>
   const making = (async () => {
     if (prepares.includes('compiled')) {
       // Load everything that the agents of labs and their threads load, so that Node adds it to the compile cache.
+      // For a file that is missing there, Node loads its type stripper, which takes 20 MB.
       const { loadLabs } = await import('../grading/labs/load.ts')
       await Promise.all([
         makeFiles(),
         import('./lab.ts'),
         import('./api/server.ts'),
+        import('./boot/empty/index.ts'),
+        import('../kubelet/cri/index.ts'),
         import('../terminal/index.ts'),
         loadLabs(paths.app),
       ])

@@ -2,7 +2,7 @@
  * Creates the certificates of a Linkerd installation: the mesh's own trust anchor and issuer, and one certificate for
  * each webhook.
  */
-import { createAuthority, type PemPair } from '../certificates.ts'
+import type { Authority, PemPair } from '../certificates.ts'
 import { LINKERD_NAMESPACE, linkerdValues } from './values.ts'
 
 export interface LinkerdCertificates {
@@ -12,6 +12,11 @@ export interface LinkerdCertificates {
   readonly proxyInjector: PemPair
   readonly profileValidator: PemPair
   readonly policyValidator: PemPair
+}
+
+/** Loads the certificate library only now, because the agents of all labs import this file. */
+async function createAuthority(name: string): Promise<Authority> {
+  return (await import('../certificates.ts')).createAuthority(name)
 }
 
 export async function linkerdCertificates(): Promise<LinkerdCertificates> {

@@ -16,12 +16,12 @@ import { NamespaceNode } from './node.ts'
 import { paths } from './paths.ts'
 import { allPids, pss } from './proc.ts'
 import { scanProcesses } from './scan.ts'
-import { support } from './support.ts'
 import { createSwap } from './swap/index.ts'
 
 export const namespacesEngine: Engine = {
   name: 'namespaces',
-  support,
+  // The check needs most of the toolchain's modules, which an agent has no other use for.
+  support: async () => (await import('./support.ts')).support(),
   async start(topology, io, signal) {
     await Promise.all([createBridge(), installPrograms()])
     const cuts: Cut[] = []
