@@ -1,5 +1,6 @@
 import { diagnoseClass } from '../../engines/class-room.ts'
 import { diagnoseKind } from '../../engines/launch.ts'
+import { diagnoseSwap } from '../../engines/namespaces/swap/doctor.ts'
 import { checks } from '../../toolchain/index.ts'
 import { EXIT } from '../exit.ts'
 import { type Io, paint, print, printJson } from '../io.ts'
@@ -9,12 +10,13 @@ import { type Io, paint, print, printJson } from '../io.ts'
  * if something is missing.
  */
 export async function doctor(io: Io, seats?: number): Promise<number> {
-  const [machine, containers, ofClass] = await Promise.all([
+  const [machine, swap, containers, ofClass] = await Promise.all([
     checks(),
+    diagnoseSwap(),
     diagnoseKind(),
     seats === undefined ? undefined : diagnoseClass(seats),
   ])
-  const found = [...machine.checks, ...containers, ...(ofClass?.checks ?? [])]
+  const found = [...machine.checks, ...swap, ...containers, ...(ofClass?.checks ?? [])]
   const diagnosis = {
     ...{ ok: found.every(({ ok }) => ok), checks: found },
     ...(ofClass && { class: ofClass.room }),

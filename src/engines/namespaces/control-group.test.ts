@@ -1,8 +1,8 @@
 import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
-import { dirname, join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { createGroup } from './control-group.ts'
+import { createGroup, createMemoryGroup } from './control-group.ts'
 
 let root: string
 beforeEach(async () => {
@@ -37,4 +37,30 @@ test('a lab has no group if the user may not create one, or if there are none', 
   const own = '1:cpu:/closed/session\n'
   expect(await createGroup('/run/halab/a', 5, { root, own })).toBeUndefined()
   expect(await createGroup('/run/halab/a', 5, { root, own: '' })).toBeUndefined()
+})
+
+test('with version 2, the group of a class also gives memory back', async () => {
+  await writeFile(join(root, 'cgroup.controllers'), 'cpu memory')
+  const place = { root, own: '0::/halab.scope\n' }
+  const group = (await createGroup('/run/halab/a', 5, place)) ?? ''
+  // Before Linux 5.19 there is no such file. The group must stay, because it has the limits.
+  expect(await createMemoryGroup('/run/halab/a', place)).toBeUndefined()
+  await writeFile(join(group, 'memory.reclaim'), '')
+  expect(await createMemoryGroup('/run/halab/a', place)).toBe(join(group, 'memory.reclaim'))
+})
+
+test('with version 1, the group for memory is below that of halab', async () => {
+  await mkdir(join(root, 'cpu'))
+  const place = { root, own: '4:memory:/session\n1:cpu:/\n' }
+  const name = basename((await createGroup('/run/halab/a', 5, place)) ?? '')
+  const file = join(root, 'memory/session', name, 'memory.force_empty')
+  await mkdir(dirname(file), { recursive: true })
+  await writeFile(file, '')
+  expect(await createMemoryGroup('/run/halab/a', place)).toBe(file)
+})
+
+test('a new group that cannot give memory back is removed', async () => {
+  await writeFile(join(root, 'cgroup.controllers'), 'cpu')
+  expect(await createMemoryGroup('/run/halab/a', { root, own: '0::/\n' })).toBeUndefined()
+  expect(await readdir(root)).toEqual(['cgroup.controllers'])
 })

@@ -3,6 +3,7 @@ import { readStart } from '../proc.ts'
 
 /** All in bytes. */
 export interface Meminfo {
+  readonly total: number
   /** Memory that programs can still use without swapping. */
   readonly available: number
   readonly swap: number
@@ -13,5 +14,10 @@ export function meminfo(): Meminfo {
   const text = readStart('/proc/meminfo', 16 << 10)
   const bytes = (field: string) =>
     Number(new RegExp(`^${field}:\\s+(\\d+) kB`, 'm').exec(text)?.[1] ?? 0) * 1024
-  return { available: bytes('MemAvailable'), swap: bytes('SwapTotal'), freeSwap: bytes('SwapFree') }
+  return {
+    total: bytes('MemTotal'),
+    available: bytes('MemAvailable'),
+    swap: bytes('SwapTotal'),
+    freeSwap: bytes('SwapFree'),
+  }
 }
