@@ -49,6 +49,8 @@ export async function startHalab(options: HalabOptions = {}): Promise<Halab> {
   const folder = await mkdtemp(join(tmpdir(), 'halab-e2e-'))
   const env = {
     ...process.env,
+    // Tests choose their own number of labs, whatever the machine.
+    HALAB_MAX_LABS: '0',
     ...given,
     // These tests must not depend on the container engine of this machine, so they get an address without one.
     DOCKER_HOST: 'unix:///nowhere/docker.sock',

@@ -21,6 +21,10 @@ HALAB_IDLE_MINUTES: a lab pauses after this many minutes without a page, a shell
 unless a fault is active. The default is 15; with 0 it never pauses. \`halab resume NAME\`
 continues a paused lab.`
 
+export const MAX_LABS_HELP = `
+HALAB_MAX_LABS: how many labs may run at once; 0 means no limit. By default, a lab is refused with
+no-cpu if the labs would take more than 80 % of the cores. Paused labs do not count.`
+
 export const POOL_HELP = `
 --pool: the server boots the lab that you will probably start next, and pauses it. The paused lab
 takes memory but no CPU, and starts in a second. The default is 1 if 6 GB of memory are free, and 0

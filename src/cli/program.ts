@@ -32,6 +32,7 @@ import {
   FAULT_HELP,
   FIRST_STEPS,
   IDLE_HELP,
+  MAX_LABS_HELP,
   JOIN_HELP,
   POOL_HELP,
   SEATS_HELP,
@@ -247,6 +248,7 @@ function addLabCommands(command: AddCommand, io: Io, end: End, withRun: WithRun)
         .default('ready'),
     )
     .addHelpText('after', IDLE_HELP)
+    .addHelpText('after', MAX_LABS_HELP)
     .action(async (lab: string, options: UpWords) => {
       const { up } = await import('./commands/up.ts')
       using stop = stopSignals()

@@ -7,15 +7,15 @@ test('a machine with few cores runs some labs, and holds more of them paused', (
   const machine = { freeBytes: 22 * GB, cores: 2 }
   const room = classRoom(30, machine)
   expect(room).toEqual({
-    ...{ seats: 30, running: 6, held: 15, limit: 'cores' },
+    ...{ seats: 30, running: 5, held: 15, limit: 'cores' },
     machine: { cores: 12, gigabytes: 48 },
   })
   const { ok, message, hint } = roomCheck(room, machine)
   expect(ok).toBe(false)
-  expect(message).toContain('About 6 of 30 labs')
+  expect(message).toContain('About 5 of 30 labs')
   expect(message).toContain('2 cores')
   expect(hint).toContain('12 cores and 48 GB')
-  expect(hint).toContain('24 learners can run their labs on their own laptops, with `halab join')
+  expect(hint).toContain('25 learners can run their labs on their own laptops, with `halab join')
 })
 
 test('a machine with little memory is limited by it', () => {

@@ -1,10 +1,11 @@
 /** Estimates how many labs of a class a machine can run, and what a machine for all of them would need. */
 import { availableParallelism, totalmem } from 'node:os'
 import type { Check } from '../toolchain/index.ts'
+import { labsOn } from './cpu/rule.ts'
 import { freeMemoryBytes } from './machine.ts'
 
-/** What a lab with three control planes and two workers takes at rest. docs/measurements.md has the measurements. */
-const LAB = { bytes: 1.3e9, cores: 0.3 }
+/** Memory of a lab with three control planes and two workers at rest. docs/measurements.md has the measurements. */
+const LAB_BYTES = 1.3e9
 /** Memory for the server, the system, and what learners start in their labs. */
 const RESERVE_BYTES = 1.6e9
 /** Free memory that a learner's own machine needs for one lab and its page. */
@@ -34,12 +35,12 @@ interface Machine {
 }
 
 export function classRoom(seats: number, { freeBytes, cores }: Machine): ClassRoom {
-  const held = Math.max(0, Math.floor((freeBytes - RESERVE_BYTES) / LAB.bytes))
-  const byCores = Math.floor(cores / LAB.cores)
+  const held = Math.max(0, Math.floor((freeBytes - RESERVE_BYTES) / LAB_BYTES))
+  const byCores = labsOn(cores)
   const running = Math.min(held, byCores)
   const limit = running >= seats ? null : byCores < held ? 'cores' : 'memory'
-  const enoughCores = CORES.find((each) => each >= seats * LAB.cores)
-  const neededBytes = seats * LAB.bytes + RESERVE_BYTES
+  const enoughCores = CORES.find((each) => labsOn(each) >= seats)
+  const neededBytes = seats * LAB_BYTES + RESERVE_BYTES
   const gigabytes = GIGABYTES.find((each) => each * USABLE * 1e9 >= neededBytes)
   const machine = enoughCores && gigabytes ? { cores: enoughCores, gigabytes } : null
   return { seats, running, held, limit, machine }

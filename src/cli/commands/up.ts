@@ -1,5 +1,6 @@
 import { duration } from '../../duration.ts'
-import { endRun, launchRun } from '../../engines/launch.ts'
+import { cpuHere } from '../../engines/cpu/index.ts'
+import { endRun, launchRun, listRuns } from '../../engines/launch.ts'
 import { HalabError, receivedError } from '../../errors.ts'
 import { loadLab, requireEngine } from '../../grading/labs/load.ts'
 import { checkoutDir } from '../../paths.ts'
@@ -25,7 +26,7 @@ export interface UpOptions extends ForCourse {
 
 const FOLLOW_AGAIN_MS = 250
 
-/** Starts a lab and waits for it. If `signal` aborts, it ends the lab and throws `interrupted`. */
+/** Starts a lab and waits for it. Throws `no-cpu` on a full machine. If `signal` aborts, it ends the lab and throws `interrupted`. */
 export async function up(options: UpOptions, io: Io, signal: AbortSignal): Promise<number> {
   const { lab, engine, name, seed, wait, course = checkoutDir } = options
   const loaded = await loadLab(course, lab)
@@ -34,6 +35,7 @@ export async function up(options: UpOptions, io: Io, signal: AbortSignal): Promi
   await showAdviceOn(course, [loaded], io)
   const programs = programsOf(spec.addons)
   await prepare('lab', { onProgress: progressPrinter(io.stderr), signal, programs, engine })
+  if (engine !== 'pods') await cpuHere().require({ lab, engine }, await listRuns())
   // Installing programs does not count towards a lab's start time.
   const began = performance.now()
   const progress = bootProgress(io.stderr)
