@@ -1,4 +1,5 @@
 /** Access to the labs on this machine, through `src/engines`. */
+import { cpuHere } from '../engines/cpu/index.ts'
 import { connectRun, endRun, engineSupport, launchRun, listRuns } from '../engines/launch.ts'
 import { requireRoom } from '../engines/machine.ts'
 import { prepareLabs } from '../engines/prepare.ts'
@@ -44,6 +45,7 @@ export function runsOfMachine(options: RunsOptions): Runs {
   const installer = installerOfMachine({ setsOf, source, onProgress })
   return {
     installer,
+    cpu: cpuHere(),
     async launch(request, signal) {
       if (shared && request.engine === 'kind') throw notShared()
       if (request.engine === 'pods') throw notInCluster()

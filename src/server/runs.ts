@@ -1,5 +1,6 @@
 import type { AgentClient, ClientName } from '../wire/agent-client.ts'
 import type { EngineListing, RunSummary } from '../wire/lab.ts'
+import type { MachineCpu } from '../engines/cpu/index.ts'
 import type { LaunchRequest } from '../engines/launch.ts'
 import type { ClusterRoom } from '../engines/pods/template.ts'
 import type { Installer } from './installation/index.ts'
@@ -10,6 +11,8 @@ export interface Runs {
   readonly installer?: Installer
   /** Present if labs run as Pods of a cluster. Throws if the cluster does not answer. */
   readonly roomInCluster?: () => Promise<ClusterRoom>
+  /** Present if labs take CPU time of this machine. */
+  readonly cpu?: MachineCpu
   /** Starts a lab, and resolves once its agent answers. */
   launch(request: LabRequest, signal?: AbortSignal): Promise<AgentClient>
   /** Lists all running labs or, with `only`, those with these names. */

@@ -13,9 +13,11 @@
  *   GET    /api/runs                       RunSummary[]
  *   POST   /api/runs    StartRequest       202 RunSummary. 409 `lab-queued`: a learner of a class has to wait. The
  *                                          place in the queue is kept for 10 s after each request.
+ *                                          409 `no-cpu`: the machine is full, for those who do not wait in the queue
  *                                          409 `programs-coming`, `install-failed`: see the lab's installation
  *   GET    /api/runs/NAME · …/results · …/evidence · …/terminals
  *   POST   /api/runs/NAME/check · faults · pause · resume · reset · end · terminals
+ *                                          For a paused lab, resume and reset can answer `lab-queued` and `no-cpu`
  *   POST   /api/runs/NAME/tasks/ID/hint · answer
  *   POST   /api/runs/NAME/terminals/ID/tickets   {ticket}
  *   POST   /api/runs/NAME/terminals/ID/close     TerminalSummary[]

@@ -1,4 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
+import { machineCpu } from '../../engines/cpu/index.ts'
 import { fakeRuns } from '../class/labs/fake-runs.ts'
 import { fakeInstallation } from '../installation/testing.ts'
 import { createPool } from './index.ts'
@@ -21,6 +22,27 @@ test('the pool installs the programs of the open lesson, and starts its lab only
   expect(await pool.claim({ lab: 'charts' })).toBeUndefined()
 
   finish('helm')
+  await vi.advanceTimersByTimeAsync(POOL_LIMITS.lookEveryMs)
+  expect(fake.all).toMatchObject([{ lab: 'charts' }])
+})
+
+test('the pool prepares no lab while running labs leave no CPU for it', async () => {
+  vi.useFakeTimers()
+  onTestFinished(() => void vi.useRealTimers())
+  const fake = fakeRuns()
+  fake.isFast = true
+  await fake.runs.launch({ lab: 'tour' })
+  const runs = { ...fake.runs, cpu: machineCpu(64, 1, async () => new Map()) }
+  await using _pool = createPool({
+    ...{ size: 1, runs, course: [{ id: 'helm', lab: 'charts' }], lesson: 'helm' },
+    freeBytes: async () => 64 * 2 ** 30,
+    isOff: () => false,
+    passed: () => ['tour'],
+    warn: (_error, what) => expect.fail(what),
+  })
+  await vi.advanceTimersByTimeAsync(2 * POOL_LIMITS.freshMs)
+  expect(fake.all).toHaveLength(1)
+  await runs.end('tour-1')
   await vi.advanceTimersByTimeAsync(POOL_LIMITS.lookEveryMs)
   expect(fake.all).toMatchObject([{ lab: 'charts' }])
 })

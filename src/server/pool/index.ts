@@ -4,6 +4,7 @@
  * killed.
  */
 import { availableParallelism } from 'node:os'
+import { fitting, takesCpu } from '../../engines/cpu/rule.ts'
 import { errorBody } from '../../errors.ts'
 import type { AgentClient } from '../../wire/agent-client.ts'
 import type { StartRequest } from '../../wire/server-api.ts'
@@ -71,6 +72,8 @@ export function createPool(options: PoolOptions): Pool {
     const cores = availableParallelism()
     const machine = { freeBytes: await freeBytes(), nowMs: Date.now(), cores, passed: passed() }
     if (!mayPrepare({ runs: all, ...machine })) return
+    const lab = { lab: next, engine: 'namespaces' } as const
+    if (runs.cpu && fitting([lab], all.filter(takesCpu), runs.cpu.now) === 0) return
     kept.push(
       keepLab(next, runs, (error) => {
         settledMs = performance.now() + POOL_LIMITS.retryMs

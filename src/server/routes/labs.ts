@@ -17,6 +17,7 @@ export function labRoutes(
 ): void {
   /** Starts a lab for the owner, an instructor or a helper. They do not wait in the queue of the learners. */
   const startNow = async (wanted: StartRequest, person: Person): Promise<RunSummary> => {
+    await classLabs.requireCpu({ lab: wanted.lab, engine: wanted.engine ?? 'namespaces' }, person)
     // Closing the server interrupts a start, as Ctrl-C does for `halab up`. Closing the page does not.
     const agent =
       (await classLabs.spare(wanted)) ??

@@ -15,7 +15,7 @@ import { ANSWER, check, CHECK, EMPTY, EVIDENCE_QUERY, FAULT, ID, RUN, TERMINAL }
 const GETS = ['results', 'terminals'] as const
 const ACTIONS = ['pause', 'resume', 'reset', 'end'] as const
 
-/** After the end of a class, its learners cannot continue their labs with these. */
+/** These continue a paused lab. That needs CPU, and for a learner a class that has not ended. */
 const CONTINUES: ReadonlySet<string> = new Set(['resume', 'reset'])
 
 export function runRoutes(app: FastifyInstance, context: ServerContext): void {
@@ -56,7 +56,11 @@ export function runRoutes(app: FastifyInstance, context: ServerContext): void {
   for (const action of ACTIONS)
     app.post(`/api/runs/:name/${action}`, ALLOW['lab-owner'], async (request) => {
       check(EMPTY, request.body)
-      if (CONTINUES.has(action)) classLabs.requireTime(visitorOf(request).person)
+      if (CONTINUES.has(action)) {
+        const { person } = visitorOf(request)
+        classLabs.requireTime(person)
+        await classLabs.admit(param(request, 'name', RUN), person)
+      }
       return (await agentOf(request)).post(`/v1/${action}`)
     })
 

@@ -69,9 +69,13 @@ export interface Learner extends Visitor {
   readonly run: string
 }
 
+/** Comes into a class as a learner. */
+export const joinClass = (origin: string, code: string, name: string): Promise<Visitor> =>
+  enter(origin, '/api/join', { code, name })
+
 /** Lets a learner join, open the first lesson, and start its lab. */
 export async function joinWithLab(origin: string, code: string, name: string): Promise<Learner> {
-  const visitor = await enter(origin, '/api/join', { code, name })
+  const visitor = await joinClass(origin, code, name)
   await visitor.api('PUT', '/api/progress/lessons/start%2Fwelcome', { state: 'seen' })
   const run = await retry(
     () => visitor.api<RunSummary>('POST', '/api/runs', { lab: 'tour' }),

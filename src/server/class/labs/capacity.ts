@@ -22,11 +22,18 @@ interface LabCounts {
 
 const moreLabs = (count: number): string => (count === 1 ? 'another lab' : `${count} more labs`)
 
-export function machineCapacity(freeBytes: number, cores: number): Capacity {
+/** Says that the labs in use leave no CPU for this many labs. */
+export const cpuShortage = (count: number): ErrorBody => ({
+  code: 'no-cpu',
+  message: `This machine has no CPU left for ${moreLabs(count)}`,
+  hint: 'A learner gets a lab when another one is ended or paused. HALAB_MAX_LABS sets another limit when the server starts. Learners can also run their labs on their own laptops, with `halab join`.',
+})
+
+export function machineCapacity(freeBytes: number, cores: number, usedCores: number): Capacity {
   return {
-    bootsAtOnce: bootsAtOnce(cores),
+    bootsAtOnce: bootsAtOnce(cores, usedCores),
     isPressed: freeBytes < LAB_LIMITS.pressureBytes,
-    roomFor: (labBytes, { booting }) => roomFor(labBytes, { freeBytes, cores, booting }),
+    roomFor: (labBytes, { booting }) => roomFor(labBytes, { freeBytes, cores, booting, usedCores }),
     shortage: (count) => ({
       code: 'no-memory',
       message: `This machine has no memory for ${moreLabs(count)}`,

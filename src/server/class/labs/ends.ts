@@ -3,6 +3,7 @@
  * deleted here. With more time, they continue.
  */
 import { HalabError, isHalabError } from '../../../errors.ts'
+import type { RunSummary } from '../../../wire/lab.ts'
 import type { Person } from '../../people/person.ts'
 import type { Runs } from '../../runs.ts'
 import type { ClassBook } from '../book.ts'
@@ -26,13 +27,16 @@ export interface Ends {
 interface EndsOptions {
   readonly classes: ClassBook
   readonly runs: Runs
+  /** Reserves CPU for a paused lab. Returns false if there is none. */
+  readonly mayResume: (run: RunSummary) => boolean
   /** Whether a page of this person is open. */
   readonly isHere: (person: string) => boolean
   readonly now: () => number
   readonly warn: (error: unknown, what: string) => void
 }
 
-export function createEnds({ classes, runs, isHere, now, warn }: EndsOptions): Ends {
+export function createEnds(options: EndsOptions): Ends {
+  const { classes, runs, mayResume, isHere, now, warn } = options
   const hasTime = (member: Member) => {
     const record = classes.find(member.classId)
     return record !== undefined && !isOver(endOf(record, member), now())
@@ -40,7 +44,7 @@ export function createEnds({ classes, runs, isHere, now, warn }: EndsOptions): E
   const actionFor = ({ learner, run }: LearnerLab): Action | undefined => {
     if (!hasTime(learner)) return run.state === 'ready' ? PAUSE : undefined
     // The lab of a learner who has left continues when they come back. Until then it would only take CPU time.
-    return run.paused?.by === 'class' && isHere(learner.id) ? RESUME : undefined
+    return run.paused?.by === 'class' && isHere(learner.id) && mayResume(run) ? RESUME : undefined
   }
 
   return {

@@ -47,7 +47,8 @@ export function fakeRuns(installer?: Runs['installer']): FakeRuns {
     lab.news.emit('line', line)
   }
   const bootOne = (lab: FakeLab) => {
-    to(lab, 'ready')
+    const tookMs = Date.now() - Date.parse(lab.run.startedAt)
+    to(lab, 'ready', { ms: { usable: tookMs, ready: tookMs } })
     if (lab.run.pool?.claimedAt === null) to(lab, 'paused', { paused: { by: 'pool', awayMs: 0 } })
   }
   const actions: Readonly<Record<string, (lab: FakeLab, body: unknown) => void>> = {

@@ -2,6 +2,7 @@
  * Labs for everybody in a class: they are started before they are needed, handed out at once, queued for if the machine
  * is full, and paused at the end of the class.
  */
+import { takesCpu, type NextLab } from '../../../engines/cpu/rule.ts'
 import { HalabError } from '../../../errors.ts'
 import type { AgentClient } from '../../../wire/agent-client.ts'
 import type {
@@ -14,13 +15,14 @@ import type { StartRequest } from '../../../wire/server-api.ts'
 import type { LabOwners } from '../../people/lab-owners.ts'
 import type { Person } from '../../people/person.ts'
 import type { CourseLesson } from '../../pool/course.ts'
-import { isBooting } from '../../pool/plan.ts'
+import { isBooting, isKept } from '../../pool/plan.ts'
 import type { Runs } from '../../runs.ts'
 import type { Store } from '../../store/database.ts'
 import type { Activity } from '../activity.ts'
 import type { ClassBook } from '../book.ts'
 import type { ClassRecord } from '../records.ts'
 import { requireAllowed } from './allowed.ts'
+import { createCpuRoom } from './cpu-room.ts'
 import { createEnds } from './ends.ts'
 import { createClassFaults } from './faults.ts'
 import { fewAtATime } from './few-at-a-time.ts'
@@ -28,6 +30,7 @@ import { createLearnerLabs } from './learner-labs.ts'
 import { LAB_LIMITS } from './limits.ts'
 import { createNeeds } from './needs.ts'
 import { createOrders } from './orders.ts'
+import { createOutlook } from './outlook.ts'
 import { createQueue } from './queue.ts'
 import { createStarts } from './starts.ts'
 import { createSupply } from './supply.ts'
@@ -39,6 +42,13 @@ export interface ClassLabs extends AsyncDisposable {
   order(record: ClassRecord, lab: string, count: number | null): Promise<void>
   /** Gives a learner a lab. Throws why not, or `lab-queued` with the learner's place in the queue. */
   start(request: StartRequest, learner: Person): Promise<RunSummary>
+  /**
+   * Throws `no-cpu` if this machine cannot run another lab of a member of the staff. They do not wait in the queue, and
+   * their first lab is never refused, so that they can show it to a class that fills the machine.
+   */
+  requireCpu(next: NextLab, person: Person): Promise<void>
+  /** Call this before a lab is resumed or reset. If it is paused and has no room, throws `lab-queued` or `no-cpu`. */
+  admit(name: string, person: Person): Promise<void>
   /** Returns a lab that is ready and that no learner is waiting for, for an instructor. */
   spare(request: StartRequest): Promise<AgentClient | undefined>
   /** Throws `class-over` if this is a learner whose time is over. */
@@ -76,15 +86,30 @@ export interface ClassLabsOptions {
 export function createClassLabs(options: ClassLabsOptions): ClassLabs {
   const { classes, activity, labOwners, runs, course, isHere, passedOf, now, warn } = options
   const queue = createQueue()
-  const labs = createLearnerLabs(classes, labOwners, activity)
+  const labs = createLearnerLabs(classes, labOwners, activity, isHere)
+  const cpu = createCpuRoom(runs.cpu)
   const orders = createOrders(options.store, (error) => warn(error, 'orders of labs not read'))
   const needs = createNeeds({ classes, labs, orders, queue, course, isHere })
-  const supply = createSupply({ ...options, demands: needs.demands })
-  const starts = createStarts({ labOwners, labs, supply, queue })
-  const ends = createEnds({ classes, runs, isHere, now, warn })
+  const supply = createSupply({ ...options, cpu, demands: needs.demands })
+  const outlook = createOutlook({
+    waiting: () => needs.waiting(),
+    cpu,
+    supply,
+    labs,
+    isIdle: labs.isIdle,
+  })
+  const starts = createStarts({ labOwners, labs, supply, queue, cpu, outlook })
+  const mayResume = (run: RunSummary) => {
+    const hasRoom = cpu.inUse.some(({ name }) => name === run.name) || cpu.fitting([run.lab]) === 1
+    if (hasRoom) cpu.reserve(run)
+    return hasRoom
+  }
+  const ends = createEnds({ classes, runs, mayResume, isHere, now, warn })
   const faults = createClassFaults({ classes, runs, labs })
   /** False while labs of closed classes may still have to be paused. */
   let isSettled = false
+  /** False while the server does not know which labs are running: after its start, and while it has no class. */
+  let isWatching = false
   let looking: Promise<void> | undefined
 
   async function look(): Promise<void> {
@@ -92,10 +117,15 @@ export function createClassLabs(options: ClassLabsOptions): ClassLabs {
     const learners = classes.list().flatMap(({ id }) => classes.learners(id))
     const isOpen = classes.openClasses().length > 0 || learners.some(ends.hasTime)
     const isDone = isSettled || learners.length === 0
-    if (!isOpen && isDone && supply.kept.length === 0) return
+    if (!isOpen && isDone && supply.kept.length === 0) {
+      isWatching = false
+      return
+    }
     const running = await runs.list()
     supply.see(running)
     labs.see(running)
+    await cpu.see(running)
+    isWatching = true
     needs.pass(new Map(learners.map(({ id }) => [id, passedOf(id)])))
     for (const { id } of learners) activity.run(id, labs.current(id))
     await ends.pauseAndResume(labs.all)
@@ -105,13 +135,21 @@ export function createClassLabs(options: ClassLabsOptions): ClassLabs {
     await supply.advance()
   }
 
-  const beat = () => {
-    looking ??= look()
+  const beat = () =>
+    (looking ??= look()
       .catch((error: unknown) => warn(error, 'labs of the class'))
-      .finally(() => (looking = undefined))
-  }
-  const timer = setInterval(beat, LAB_LIMITS.lookEveryMs)
+      .finally(() => (looking = undefined)))
+  const timer = setInterval(() => void beat(), LAB_LIMITS.lookEveryMs)
   timer.unref()
+  const knowCpu = async () => {
+    if (runs.cpu && !isWatching) await beat()
+  }
+
+  async function requireCpu(next: NextLab, { id }: Person): Promise<void> {
+    if (!runs.cpu) return
+    const running = (await runs.list()).filter((run) => takesCpu(run) && !isKept(run))
+    if (running.some((run) => labOwners.of(run) === id)) await runs.cpu.require(next, running)
+  }
 
   const endLabsOfPeople = async (people: readonly string[]) => {
     const running = await labOwners.runningOf(people)
@@ -153,7 +191,16 @@ export function createClassLabs(options: ClassLabsOptions): ClassLabs {
       ends.requireTime(person)
       requireAllowed(request, record, course)
       await runs.installer?.demand(request)
+      await knowCpu()
       return starts.start(learner, request)
+    },
+    requireCpu,
+    async admit(name, person) {
+      const [run] = runs.cpu ? await runs.list(new Set([name])) : []
+      if (run?.state !== 'paused' || run.engine === 'pods') return
+      if (person.role !== 'learner') return requireCpu(run, person)
+      await knowCpu()
+      starts.admit(person.id, run)
     },
     async spare({ lab, engine = 'namespaces', seed }) {
       const isFree = engine === 'namespaces' && seed === undefined

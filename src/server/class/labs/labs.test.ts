@@ -1,82 +1,14 @@
 /** The labs of a class with a real database, and with labs that exist only in memory. */
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { HalabError } from '../../../errors.ts'
-import type { Installer } from '../../installation/index.ts'
 import { fakeInstallation } from '../../installation/testing.ts'
-import { createLabOwners } from '../../people/lab-owners.ts'
 import { OWNER } from '../../people/person.ts'
-import { createStore } from '../../store/database.ts'
-import { createActivity } from '../activity.ts'
-import { createClassBook } from '../book.ts'
-import { createClassroom } from '../classroom.ts'
-import { createConsents } from '../consents.ts'
-import { createJoining } from '../joining.ts'
 import type { Member } from '../records.ts'
-import { fakeRuns } from './fake-runs.ts'
-import { createClassLabs } from './index.ts'
 import { LAB_LIMITS } from './limits.ts'
-
-const GIB = 2 ** 30
-const COURSE = [
-  { id: 'start/welcome', lab: 'tour' },
-  { id: 'etcd/quorum', lab: 'quorum' },
-]
+import { GIB, look, open, passes, refusal } from './testing.ts'
 
 beforeEach(() => void vi.useFakeTimers({ now: Date.parse('2026-01-01T09:00:00Z') }))
 afterEach(() => void vi.useRealTimers())
-const passes = (ms: number) => vi.advanceTimersByTimeAsync(ms)
-const look = () => passes(LAB_LIMITS.lookEveryMs)
-
-/** A server on this machine. A second one with the same folder and labs is the server after a restart. */
-function serve(folder: string, fake: ReturnType<typeof fakeRuns>, cores: number) {
-  const fail = (error: unknown) => {
-    throw error
-  }
-  const store = createStore(join(folder, 'halab.sqlite'))
-  const classes = createClassBook(store, fail)
-  const labOwners = createLabOwners(store, fake.runs, fail)
-  const machine = { freeBytes: 64 * GIB, away: new Set<string>(), warnings: [] as string[] }
-  const labs = createClassLabs({
-    ...{ classes, labOwners, store, cores, runs: fake.runs, course: COURSE },
-    activity: createActivity(),
-    freeBytes: async () => machine.freeBytes,
-    isHere: (person) => !machine.away.has(person),
-    passedOf: () => [],
-    now: Date.now,
-    warn: (_error, what) => void machine.warnings.push(what),
-  })
-  const close = async () => {
-    await labs[Symbol.asyncDispose]()
-    store[Symbol.dispose]()
-  }
-  const classroom = createClassroom(classes, createConsents(), () => new Date())
-  const joining = createJoining(classes, () => new Date())
-  return { classes, classroom, joining, labs, labOwners, machine, close }
-}
-
-function open(cores = 4, installer?: Installer) {
-  const folder = mkdtempSync(join(tmpdir(), 'halab-t-class-labs-'))
-  onTestFinished(() => rmSync(folder, { recursive: true }))
-  const fake = fakeRuns(installer)
-  const server = serve(folder, fake, cores)
-  const { id, code } = server.classroom.open({ title: 'HA day', seats: 5 })
-  return {
-    ...server,
-    fake,
-    restart: () => serve(folder, fake, cores),
-    record: () => server.classes.find(id) ?? expect.fail('no class'),
-    join: (name: string): Member => server.joining.join({ code, name }).member,
-    state: () => server.labs.stateOf(id),
-  }
-}
-const refusal = (work: Promise<unknown>): Promise<HalabError> =>
-  work.then(
-    () => expect.fail('not refused'),
-    (error: unknown) => error as HalabError,
-  )
 
 test('labs start in advance, as many at a time as the machine can handle, and are paused', async () => {
   const { fake, labs, record, state } = open()
@@ -95,7 +27,7 @@ test('labs start in advance, as many at a time as the machine can handle, and ar
 
 test('a lab whose programs are being installed waits, and does not hold up other labs', async () => {
   const { installer, finish } = fakeInstallation({ quorum: ['helm'] }, [])
-  const { fake, labs, join, record, state } = open(2, installer)
+  const { fake, labs, join, record, state } = open(2, { installer })
   fake.isFast = true
   await labs.order(record(), 'quorum', 2)
   expect(state()).toMatchObject({ starting: 0, trouble: { code: 'programs-coming' } })
@@ -112,7 +44,7 @@ test('a lab whose programs are being installed waits, and does not hold up other
 
 test('staff see a failed installation, and a new order repeats it', async () => {
   const { installer, finish, begun } = fakeInstallation({ quorum: ['helm'] }, [])
-  const { labs, record, state } = open(2, installer)
+  const { labs, record, state } = open(2, { installer })
   await labs.order(record(), 'quorum', 2)
   finish('helm', new HalabError('build-failed', 'Go could not build helm'))
   await passes(2 * LAB_LIMITS.retryMs)
@@ -167,7 +99,7 @@ test('if the machine is full, learners have a place in a queue, and get labs in 
   const first = await refusal(ask(ben))
   expect(first.code).toBe('lab-queued')
   expect(first.message).toBe(
-    'You are number 1 in the queue for a lab. It will take less than a minute.',
+    'You are number 1 in the queue for a lab. It will be ready in about 30 seconds.',
   )
   expect((await refusal(ask(cem))).message).toContain('number 2')
   expect(state().waiting).toBe(2)
@@ -207,7 +139,7 @@ test('without memory for another lab, the learner reads what would help', async 
   machine.freeBytes = 2 * GIB
   const { message, hint } = await refusal(labs.start({ lab: 'quorum' }, ann))
   expect(message).toBe(
-    'You are number 1 in the queue for a lab. The server has no room for another lab until someone ends one.',
+    'You are number 1 in the queue for a lab. The server is full with 1 lab, which is in use.',
   )
   expect(hint).toBe('It helps if you end tour-1. Your results are kept.')
   expect(state().trouble?.code).toBe('no-memory')

@@ -1,8 +1,10 @@
 /** The running labs of all learners, as they were at the last look at this machine. */
 import type { RunSummary } from '../../../wire/lab.ts'
 import type { LabOwners } from '../../people/lab-owners.ts'
+import { isBooting } from '../../pool/plan.ts'
 import type { Activity } from '../activity.ts'
 import type { ClassBook } from '../book.ts'
+import { CLASS_LIMITS } from '../limits.ts'
 import type { Member } from '../records.ts'
 
 export interface LearnerLab {
@@ -15,6 +17,8 @@ export interface LearnerLabs {
   of(person: string): readonly RunSummary[]
   /** The lab that the learner used last; null if no lab of the learner is running. */
   current(person: string): RunSummary | null
+  /** Whether the lab is paused, or its learner is away, has not typed for a while, or works in another lab. */
+  readonly isIdle: (lab: LearnerLab) => boolean
   /** Takes note of all labs that are running on this machine. */
   see(running: readonly RunSummary[]): void
   /** The lab belongs to this learner from now on. */
@@ -25,19 +29,29 @@ export function createLearnerLabs(
   classes: ClassBook,
   labOwners: LabOwners,
   activity: Activity,
+  isHere: (person: string) => boolean,
 ): LearnerLabs {
   let all: readonly LearnerLab[] = []
   const of = (person: string) =>
     all.filter(({ learner }) => learner.id === person).map(({ run }) => run)
+  const current = (person: string) => {
+    const latest = activity.of(person).results?.name
+    const runs = of(person).toSorted((a, b) => since(a).localeCompare(since(b)))
+    return runs.find(({ name }) => name === latest) ?? runs.at(-1) ?? null
+  }
   return {
     get all() {
       return all
     },
     of,
-    current(person) {
-      const latest = activity.of(person).results?.name
-      const runs = of(person).toSorted((a, b) => since(a).localeCompare(since(b)))
-      return runs.find(({ name }) => name === latest) ?? runs.at(-1) ?? null
+    current,
+    isIdle({ learner: { id }, run }) {
+      // A prepared lab is still paused for a moment after its learner has got it.
+      if (run.state === 'paused') return run.paused?.by !== 'pool'
+      if (isBooting(run)) return false
+      const usedMs = Math.max(activity.of(id).activeAtMs ?? 0, Date.parse(since(run)))
+      const isQuiet = Date.now() - usedMs > CLASS_LIMITS.idleMs
+      return isQuiet || !isHere(id) || current(id)?.name !== run.name
     },
     see(running) {
       all = running.flatMap((run) => {

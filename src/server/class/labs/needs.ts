@@ -30,7 +30,8 @@ export function createNeeds(options: NeedsOptions): Needs {
   let passed: ReadonlyMap<string, readonly string[]> = new Map()
   const running = (person: string) => labs.of(person).map(({ lab }) => lab)
 
-  const waiting = () => queue.list().filter(({ person, lab }) => !running(person).includes(lab))
+  const waiting = () =>
+    queue.list().filter(({ person, lab, isPaused }) => isPaused ?? !running(person).includes(lab))
 
   /** What a class needs besides the labs for which its learners are waiting. */
   const demandsIn = (record: ClassRecord, queued: readonly Waiting[]): Demands => {
@@ -60,7 +61,7 @@ export function createNeeds(options: NeedsOptions): Needs {
       passed = known
     },
     demands() {
-      const queued = waiting()
+      const queued = waiting().filter(({ isPaused }) => !isPaused)
       const each = classes.openClasses().map((record) => demandsIn(record, queued))
       return {
         firm: [...queued.map(({ lab }) => lab), ...each.flatMap(({ firm }) => firm)],

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { demandsOf, type ClassNeeds } from './demands.ts'
 import { LAB_LIMITS } from './limits.ts'
 import { planLabs } from './plan.ts'
-import { roomFor } from './room.ts'
+import { bootsAtOnce, roomFor } from './room.ts'
 
 const learner = (isHere: boolean, ...served: string[]) => ({ isHere, served: new Set(served) })
 const demands = (change: Partial<ClassNeeds>) =>
@@ -66,4 +66,9 @@ test('labs that are booting take cores, and memory that still counts as free', (
   expect(room(1, 2 * labBytes + reserveBytes)).toBe('free')
   expect(room(2, 9 * labBytes + reserveBytes)).toBe('busy')
   expect(room(0, 9 * labBytes, 1)).toBe('free')
+})
+
+test('fewer labs boot at once while running labs take the cores', () => {
+  expect([0, 0.3, 3, 6.4].map((usedCores) => bootsAtOnce(8, usedCores))).toEqual([4, 4, 3, 1])
+  expect([bootsAtOnce(2, 1.6), bootsAtOnce(3)]).toEqual([1, 1])
 })

@@ -4,17 +4,17 @@ import { LAB_LIMITS } from './limits.ts'
 export interface Waiting {
   readonly person: string
   readonly lab: string
+  /** Set if the learner already has this lab, and waits to resume it. */
+  readonly isPaused?: true
 }
 
 export interface Queue {
   /** Those who wait, in the order in which they came. */
   list(): readonly Waiting[]
   /** Takes a place at the end, or keeps the present one. */
-  ask(person: string, lab: string): void
+  ask(waiting: Waiting): void
   leave(person: string, lab: string): void
-  /** The learner's place, from 1 on. */
-  place(person: string, lab: string): number
-  /** How many learners before this one wait for the same lab. */
+  /** How many learners before this one wait for a new lab of the same kind. */
   before(person: string, lab: string): number
 }
 
@@ -30,16 +30,15 @@ export function createQueue(now: () => number = () => performance.now()): Queue 
 
   return {
     list,
-    ask(person, lab) {
+    ask(waiting) {
       list()
       // A map keeps the place of a key that is set again.
-      asked.set(keyOf(person, lab), { person, lab, atMs: now() })
+      asked.set(keyOf(waiting.person, waiting.lab), { ...waiting, atMs: now() })
     },
     leave: (person, lab) => void asked.delete(keyOf(person, lab)),
-    place: (person, lab) => indexOf(person, lab) + 1,
     before: (person, lab) =>
       list()
         .slice(0, Math.max(0, indexOf(person, lab)))
-        .filter((each) => each.lab === lab).length,
+        .filter((each) => each.lab === lab && !each.isPaused).length,
   }
 }

@@ -6,18 +6,23 @@ export interface Machine {
   readonly cores: number
   /** Number of labs that are booting. Most of their memory still counts as free. */
   readonly booting: number
+  /** The cores that the labs take that have finished their start. */
+  readonly usedCores?: number
 }
 
 /** `busy`: as many labs are booting as the machine can handle. `full`: there is not enough memory. */
 export type Room = 'free' | 'busy' | 'full'
 
-export function roomFor(labBytes: number, { freeBytes, cores, booting }: Machine): Room {
+export function roomFor(labBytes: number, machine: Machine): Room {
+  const { freeBytes, cores, booting, usedCores } = machine
   const leftBytes = freeBytes - booting * LAB_LIMITS.labBytes - LAB_LIMITS.reserveBytes
   if (leftBytes < labBytes) return 'full'
-  return booting < bootsAtOnce(cores) ? 'free' : 'busy'
+  return booting < bootsAtOnce(cores, usedCores) ? 'free' : 'busy'
 }
 
-/** How many labs may boot at the same time. */
-export function bootsAtOnce(cores: number): number {
-  return Math.max(1, Math.floor(cores / LAB_LIMITS.coresPerBoot))
+/** How many labs may boot at the same time. Boots get the cores that the running labs leave. */
+export function bootsAtOnce(cores: number, usedCores = 0): number {
+  const { coresPerBoot } = LAB_LIMITS
+  const beside = Math.round((cores - usedCores) / coresPerBoot)
+  return Math.max(1, Math.min(Math.floor(cores / coresPerBoot), beside))
 }

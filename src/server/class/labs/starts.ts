@@ -6,8 +6,10 @@ import type { StartRequest } from '../../../wire/server-api.ts'
 import type { LabOwners } from '../../people/lab-owners.ts'
 import type { KeptLab } from '../../pool/kept-lab.ts'
 import type { Member } from '../records.ts'
+import type { CpuRoom } from './cpu-room.ts'
 import type { LearnerLabs } from './learner-labs.ts'
 import { LAB_LIMITS } from './limits.ts'
+import type { Outlook } from './outlook.ts'
 import type { Queue } from './queue.ts'
 import type { Supply } from './supply.ts'
 
@@ -18,6 +20,8 @@ export interface Starts {
    * the lab could not be started.
    */
   start(learner: Member, request: StartRequest): Promise<RunSummary>
+  /** Reserves CPU for the learner's paused lab, which the caller then resumes. Throws `lab-queued`. */
+  admit(person: string, run: RunSummary): void
 }
 
 interface StartsOptions {
@@ -25,9 +29,12 @@ interface StartsOptions {
   readonly labs: LearnerLabs
   readonly supply: Supply
   readonly queue: Queue
+  readonly cpu: CpuRoom
+  readonly outlook: Outlook
 }
 
-export function createStarts({ labOwners, labs, supply, queue }: StartsOptions): Starts {
+export function createStarts(options: StartsOptions): Starts {
+  const { labOwners, labs, supply, queue, cpu, outlook } = options
   /**
    * The last request of each learner, and how many are not answered yet. The next one waits for it, so that it sees the
    * lab that the last one started.
@@ -40,6 +47,7 @@ export function createStarts({ labOwners, labs, supply, queue }: StartsOptions):
     if (!run || !supply.remove(lab, run)) return undefined
     // The lab gets its owner first. If the server is killed in between, the lab still ends with the server.
     labs.give(run, learner)
+    cpu.reserve(run)
     return (await lab.claim())?.get<RunSummary>('/v1/run')
   }
 
@@ -48,9 +56,10 @@ export function createStarts({ labOwners, labs, supply, queue }: StartsOptions):
     const same = mine.find((run) => run.lab === lab && run.state !== 'failed')
     if (same) return same
     if (mine.length >= LAB_LIMITS.labsPerLearner) throw tooMany(mine)
-    queue.ask(learner.id, lab)
+    const waiting = { person: learner.id, lab }
+    queue.ask(waiting)
     await supply.advance()
-    for (;;) {
+    while (outlook.hasCpu(waiting)) {
       // Those who came earlier get the labs that are ready first.
       const found = supply.of(lab)[queue.before(learner.id, lab)]
       if (!found) break
@@ -65,11 +74,19 @@ export function createStarts({ labOwners, labs, supply, queue }: StartsOptions):
       queue.leave(learner.id, lab)
       throw receivedError(failure)
     }
-    const place = queue.place(learner.id, lab)
-    throw queued(place, supply.waitMs(place), mine)
+    throw outlook.queued(waiting)
   }
 
   return {
+    admit(person, run) {
+      // The lab still has its share if it was paused a moment ago, or if another page is already resuming it.
+      if (cpu.inUse.some(({ name }) => name === run.name)) return cpu.reserve(run)
+      const waiting = { person, lab: run.lab, isPaused: true } as const
+      queue.ask(waiting)
+      if (!outlook.hasCpu(waiting)) throw outlook.queued(waiting)
+      queue.leave(person, run.lab)
+      cpu.reserve(run)
+    },
     async start(learner, request) {
       const { id } = learner
       const { last, count } = turns.get(id) ?? { last: Promise.resolve(), count: 0 }
@@ -116,15 +133,3 @@ const slow = (): HalabError =>
     'lab-queued',
     'Your lab is starting. It takes longer than usual, because the server is busy.',
   )
-
-function queued(place: number, waitMs: number | null, mine: readonly RunSummary[]): HalabError {
-  const minutes = Math.ceil((waitMs ?? 0) / 60_000)
-  const time =
-    waitMs === null
-      ? 'The server has no room for another lab until someone ends one.'
-      : `It will take ${minutes <= 1 ? 'less than a minute' : `about ${minutes} minutes`}.`
-  const ownLab = waitMs === null && mine.length > 0
-  return new HalabError('lab-queued', `You are number ${place} in the queue for a lab. ${time}`, {
-    hint: ownLab ? `It helps if you end ${namesOf(mine)}. Your results are kept.` : undefined,
-  })
-}

@@ -5,11 +5,12 @@ import { type KeptLab, keepLab } from '../../pool/kept-lab.ts'
 import { isBooting, isKept } from '../../pool/plan.ts'
 import type { Runs } from '../../runs.ts'
 import { median } from '../median.ts'
-import { type Capacity, clusterCapacity, machineCapacity } from './capacity.ts'
+import { createBootTimes } from './boot-times.ts'
+import { type Capacity, clusterCapacity, cpuShortage, machineCapacity } from './capacity.ts'
+import type { CpuRoom } from './cpu-room.ts'
 import type { Demands } from './demands.ts'
 import { LAB_LIMITS } from './limits.ts'
 import { planLabs } from './plan.ts'
-import { bootsAtOnce } from './room.ts'
 
 export interface Supply extends AsyncDisposable {
   /** Labs that can be taken, those that are ready first. */
@@ -20,8 +21,10 @@ export interface Supply extends AsyncDisposable {
   readonly trouble: ErrorBody | null
   /** Why this lab could not be started a moment ago. */
   failureOf(lab: string): ErrorBody | undefined
-  /** Time until the machine can start a lab for the learner at this place; null if it has no room for one. */
-  waitMs(place: number): number | null
+  /** For how many of these labs there is no memory, or no room in the cluster's quota. */
+  lacking(labs: readonly string[]): number
+  /** Time until all these labs are ready. */
+  waitMs(labs: readonly string[]): number
   /** Starts missing labs, and ends labs that take the memory of others. */
   advance(): Promise<void>
   /** The lab leaves the supply, because it is about to be claimed. Returns false if another request was faster. */
@@ -35,6 +38,7 @@ export interface Supply extends AsyncDisposable {
 export interface SupplyOptions {
   readonly runs: Runs
   readonly cores: number
+  readonly cpu: CpuRoom
   readonly freeBytes: () => Promise<number>
   readonly demands: () => Demands
   readonly warn: (error: unknown, what: string) => void
@@ -45,15 +49,17 @@ interface Failure {
   readonly atMs: number
 }
 
-export function createSupply({ runs, cores, freeBytes, demands, warn }: SupplyOptions): Supply {
+export function createSupply(options: SupplyOptions): Supply {
+  const { runs, cores, cpu, freeBytes, demands, warn } = options
+  const bootTimes = createBootTimes()
   const failures = new Map<string, Failure>()
   let kept: readonly KeptLab[] = []
   let seen: readonly RunSummary[] = []
   /** Why labs cannot be started yet: their programs are still being installed, or that has failed. */
   let uninstalled: ReadonlyMap<string, ErrorBody> = new Map()
   let shortage: ErrorBody | null = null
-  let boots = bootsAtOnce(cores)
-  let bootMs: number = LAB_LIMITS.bootMs
+  /** The room at the last look; undefined if the cluster did not answer. */
+  let capacity: Capacity | undefined
   let ending: Promise<void> | undefined
   let isClosed = false
 
@@ -67,17 +73,23 @@ export function createSupply({ runs, cores, freeBytes, demands, warn }: SupplyOp
     const own = new Set(kept.map(({ name }) => name))
     return seen.filter((run) => !own.has(run.name) && !(isKept(run) && run.stage === POD_STAGE))
   }
-  /** Number of labs that are booting, whoever started them. */
-  const booting = () =>
-    others().filter(isBooting).length + kept.filter(({ state }) => state === 'booting').length
+  const preparing = () => kept.filter(({ state }) => state === 'booting').map(({ lab }) => lab)
+  /** The room for a lab after `ahead` others have begun to boot. All labs count, whoever started them. */
+  const roomFor = (lab: string, ahead = 0) =>
+    capacity?.roomFor(bytesOf(lab), {
+      booting: others().filter(isBooting).length + preparing().length + ahead,
+      all: others().length + kept.length + ahead,
+    }) ?? 'full'
+  /** Those of these labs that have not been prepared. */
+  const missingOf = (labs: readonly string[]) => planLabs({ firm: labs, soft: [] }, kept).missing
   const capacityNow = async (): Promise<Capacity> =>
     runs.roomInCluster
       ? clusterCapacity(await runs.roomInCluster())
-      : machineCapacity(await freeBytes(), cores)
-  /** Memory of a lab of this kind: the median of those that have been measured. */
+      : machineCapacity(await freeBytes(), cores, cpu.usedCores)
+  /** Memory of a lab of this kind: the median of those that are running. A paused one may be in swap. */
   const bytesOf = (lab: string) => {
     const measured = seen.flatMap((run) =>
-      run.lab === lab && run.memoryBytes ? [run.memoryBytes] : [],
+      run.lab === lab && run.state === 'ready' && run.memoryBytes ? [run.memoryBytes] : [],
     )
     return median(measured) ?? LAB_LIMITS.labBytes
   }
@@ -101,7 +113,6 @@ export function createSupply({ runs, cores, freeBytes, demands, warn }: SupplyOp
   }
 
   function start(lab: string): void {
-    const beganMs = performance.now()
     const each = keepLab(lab, runs, (error) => {
       const body = errorBody(error)
       // The server has closed while it was preparing what all labs need.
@@ -112,11 +123,10 @@ export function createSupply({ runs, cores, freeBytes, demands, warn }: SupplyOp
       warn(error, `${lab} could not be prepared for the class`)
     })
     kept = [...kept, each]
+    // If the launch fails, `keepLab` reports that.
+    each.launched.then(bootTimes.follow, () => undefined)
     void each.settled.then(() => {
-      if (each.state === 'warm') {
-        bootMs = performance.now() - beganMs
-        failures.delete(lab)
-      }
+      if (each.state === 'warm') failures.delete(lab)
       return advanceSoon()
     })
   }
@@ -138,12 +148,12 @@ export function createSupply({ runs, cores, freeBytes, demands, warn }: SupplyOp
 
   async function advance(): Promise<void> {
     await install()
-    const capacity = await capacityNow().catch((error: unknown) => {
+    capacity = await capacityNow().catch((error: unknown) => {
       shortage = errorBody(error)
+      return undefined
     })
     // Labs that are ready can still be handed out.
     if (!capacity) return
-    boots = capacity.bootsAtOnce
     // Nothing below waits, so that two calls cannot start a lab for the same demand.
     if (isClosed) return
     kept = kept.filter(({ state }) => state !== 'gone')
@@ -152,15 +162,16 @@ export function createSupply({ runs, cores, freeBytes, demands, warn }: SupplyOp
     const wanted = missing.filter((lab) => !failureOf(lab) && !uninstalled.has(lab))
     shortage = null
     for (const [index, lab] of wanted.entries()) {
-      const room = capacity.roomFor(bytesOf(lab), {
-        booting: booting(),
-        all: others().length + kept.length,
-      })
-      if (room === 'free') start(lab)
-      else {
-        if (room === 'full' && !makeRoom(spare)) shortage = capacity.shortage(wanted.length - index)
-        return
+      const [room, count] = [roomFor(lab), wanted.length - index]
+      // A lab that is prepared takes its share of the CPU until it is paused.
+      const boots = [...preparing(), lab]
+      if (room === 'free' && cpu.fitting(boots) === boots.length) {
+        start(lab)
+        continue
       }
+      if (cpu.fitting([lab]) === 0) shortage = cpuShortage(count)
+      else if (room === 'full' && !makeRoom(spare)) shortage = capacity.shortage(count)
+      return
     }
   }
 
@@ -178,7 +189,18 @@ export function createSupply({ runs, cores, freeBytes, demands, warn }: SupplyOp
       return failed ?? shortage ?? [...uninstalled.values()][0] ?? null
     },
     failureOf,
-    waitMs: (place) => (shortage ? null : Math.ceil(place / boots) * bootMs),
+    lacking(labs) {
+      const missing = missingOf(labs)
+      // The memory of prepared labs that are ended for these may be enough.
+      if (capacity && (ending || planLabs(demands(), kept).spare.length > 0)) return 0
+      const first = missing.findIndex((lab, ahead) => roomFor(lab, ahead) === 'full')
+      return first === -1 ? 0 : missing.length - first
+    },
+    waitMs(labs) {
+      const launching = kept.filter(({ state, name }) => state === 'booting' && name === undefined)
+      const starts = [...launching.map(({ lab }) => lab), ...missingOf(labs)]
+      return bootTimes.waitMs(starts, capacity?.bootsAtOnce ?? 1)
+    },
     advance,
     remove(lab, run) {
       if (!kept.includes(lab)) return false
@@ -190,6 +212,7 @@ export function createSupply({ runs, cores, freeBytes, demands, warn }: SupplyOp
     },
     see(all) {
       seen = all
+      bootTimes.see(all)
     },
     end,
     async [Symbol.asyncDispose]() {

@@ -1,0 +1,76 @@
+/** A class with a real database and with labs that exist only in memory, for tests with fake timers. */
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, onTestFinished, vi } from 'vitest'
+import type { HalabError } from '../../../errors.ts'
+import { createLabOwners } from '../../people/lab-owners.ts'
+import type { Runs } from '../../runs.ts'
+import { createStore } from '../../store/database.ts'
+import { createActivity } from '../activity.ts'
+import { createClassBook } from '../book.ts'
+import { createClassroom } from '../classroom.ts'
+import { createConsents } from '../consents.ts'
+import { createJoining } from '../joining.ts'
+import type { Member } from '../records.ts'
+import { fakeRuns } from './fake-runs.ts'
+import { createClassLabs } from './index.ts'
+import { LAB_LIMITS } from './limits.ts'
+
+export const GIB = 2 ** 30
+const COURSE = [
+  { id: 'start/welcome', lab: 'tour' },
+  { id: 'etcd/quorum', lab: 'quorum' },
+]
+
+export const passes = (ms: number) => vi.advanceTimersByTimeAsync(ms)
+export const look = () => passes(LAB_LIMITS.lookEveryMs)
+
+/** A server on this machine. A second one with the same folder and labs is the server after a restart. */
+function serve(folder: string, fake: ReturnType<typeof fakeRuns>, cores: number) {
+  const fail = (error: unknown) => {
+    throw error
+  }
+  const store = createStore(join(folder, 'halab.sqlite'))
+  const classes = createClassBook(store, fail)
+  const labOwners = createLabOwners(store, fake.runs, fail)
+  const machine = { freeBytes: 64 * GIB, away: new Set<string>(), warnings: [] as string[] }
+  const activity = createActivity()
+  const labs = createClassLabs({
+    ...{ classes, labOwners, store, activity, cores, runs: fake.runs, course: COURSE },
+    freeBytes: async () => machine.freeBytes,
+    isHere: (person) => !machine.away.has(person),
+    passedOf: () => [],
+    now: Date.now,
+    warn: (_error, what) => void machine.warnings.push(what),
+  })
+  const close = async () => {
+    await labs[Symbol.asyncDispose]()
+    store[Symbol.dispose]()
+  }
+  const classroom = createClassroom(classes, createConsents(), () => new Date())
+  const joining = createJoining(classes, () => new Date())
+  return { classes, classroom, joining, labs, labOwners, activity, machine, close }
+}
+
+export function open(cores = 4, parts: Pick<Runs, 'installer' | 'cpu'> = {}, seats = 5) {
+  const folder = mkdtempSync(join(tmpdir(), 'halab-t-class-labs-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  const fake = fakeRuns()
+  Object.assign(fake.runs, parts)
+  const server = serve(folder, fake, cores)
+  const { id, code } = server.classroom.open({ title: 'HA day', seats })
+  return {
+    ...server,
+    fake,
+    restart: () => serve(folder, fake, cores),
+    record: () => server.classes.find(id) ?? expect.fail('no class'),
+    join: (name: string): Member => server.joining.join({ code, name }).member,
+    state: () => server.labs.stateOf(id),
+  }
+}
+export const refusal = (work: Promise<unknown>): Promise<HalabError> =>
+  work.then(
+    () => expect.fail('not refused'),
+    (error: unknown) => error as HalabError,
+  )
