@@ -7,7 +7,7 @@ set -u
 # This is a function, so that the shell reads it whole before it runs: this file may be replaced while the shell waits.
 main() {
   cd "$HALAB_L_APP" || exit 1
-  "$HALAB_L_NODE" --disable-warning=ExperimentalWarning src/agent/main.ts &
+  /bin/sh src/agent/start.sh "$HALAB_L_NODE" &
   wait $!
   # Processes that the agent started can outlive it: kind in a process group of its own, the rest in this one.
   [ -s "$HALAB_L_RUN/kind.pid" ] && kill -KILL -- "-$(cat "$HALAB_L_RUN/kind.pid")" 2>/dev/null

@@ -158,7 +158,7 @@ main() {
     ip link set lo up
     # This shell is pid 1 of the lab: it reaps orphans, and the lab ends with the agent.
     cd /mnt/app
-    NODE_COMPILE_CACHE=$HALAB_L_COMPILE_CACHE /mnt/node --disable-warning=ExperimentalWarning src/agent/main.ts &
+    NODE_COMPILE_CACHE=$HALAB_L_COMPILE_CACHE /bin/sh src/agent/start.sh /mnt/node &
     wait $!
     ;;
   esac
