@@ -50,7 +50,7 @@ export async function prepareLabs(wanted: Wanted, signal?: AbortSignal): Promise
 }
 
 async function missingBeside(golden: string): Promise<Preparation[]> {
-  const compiled = await readdir(await compiledDir()).catch(() => [])
+  const compiled = await readdir(compiledDir()).catch(() => [])
   const missing: Preparation[] = []
   if (!existsSync(golden)) missing.push('golden')
   if (compiled.length === 0) missing.push('compiled')
@@ -80,7 +80,7 @@ async function prepareMissing(
     },
     signal,
   )
-  const [made, compiled] = [runFolder(name), await compiledDir()]
+  const [made, compiled] = [runFolder(name), compiledDir()]
   const part = (path: string) => `${path}.${process.pid}.part`
   try {
     await agent.get('/v1/prepared', signal).catch((cause: unknown) => {

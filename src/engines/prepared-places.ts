@@ -1,7 +1,7 @@
 /** Places in the cache for files that are made once and read by every lab. */
 import { createHash } from 'node:crypto'
-import { existsSync } from 'node:fs'
-import { readdir, stat, symlink } from 'node:fs/promises'
+import { existsSync, readdirSync, statSync } from 'node:fs'
+import { readdir, symlink } from 'node:fs/promises'
 import { join } from 'node:path'
 import { cachedDataVersionTag } from 'node:v8'
 import { goldenKey } from '../cluster/golden-key.ts'
@@ -17,11 +17,11 @@ export const compiledRoot = () => join(cacheDir(), 'compiled')
  * Returns the folder of Node's compile cache, which is different for each state of the sources. Node checks every entry
  * against the source file, so a wrong folder would only make the start slower.
  */
-export async function compiledDir(): Promise<string> {
+export function compiledDir(): string {
   sources ??= sourceKey()
-  return join(compiledRoot(), await sources)
+  return join(compiledRoot(), sources)
 }
-let sources: Promise<string> | undefined
+let sources: string | undefined
 
 /** Name of the only compile cache in the lab image, whose sources never change. */
 export const IMAGE_COMPILED = 'image'
@@ -41,25 +41,26 @@ export async function adoptImageCompiled(
   await symlink(made, join(folder, wanted)).catch(() => undefined)
 }
 
-async function sourceKey(): Promise<string> {
+/** Every `halab up` waits for this. Synchronous calls take a sixth of the CPU time for so many files. */
+function sourceKey(): string {
   if (existsSync(join(compiledRoot(), IMAGE_COMPILED))) return IMAGE_COMPILED
-  const found = await Promise.all(
-    ['src', 'labs', 'graders'].map(async (folder) => {
-      const files = await readdir(join(checkoutDir, folder), { recursive: true })
-      return files.map((file) => join(folder, file))
-    }),
-  )
-  const relevant = found
-    .flat()
-    .filter((file) => file.endsWith('.ts') && !/^src\/(site|server|cli)\//.test(file))
-  const stamps = await Promise.all(
-    [...relevant, isPackage ? 'package.json' : 'package-lock.json'].sort().map(async (file) => {
-      const { mtimeMs, size } = await stat(join(checkoutDir, file))
-      return `${file} ${size} ${mtimeMs}`
-    }),
-  )
+  const files = ['src', 'labs', 'graders'].flatMap(sourcesIn)
+  const stamps = [...files, isPackage ? 'package.json' : 'package-lock.json'].sort().map((file) => {
+    const { mtimeMs, size } = statSync(`${checkoutDir}/${file}`)
+    return `${file} ${size} ${mtimeMs}`
+  })
   return createHash('sha256')
     .update([process.version, ...stamps].join('\n'))
     .digest('hex')
     .slice(0, 16)
+}
+
+/** The TypeScript files below a folder of the checkout that an agent may load. */
+function sourcesIn(folder: string): readonly string[] {
+  if (/^src\/(site|server|cli)$/.test(folder)) return []
+  return readdirSync(`${checkoutDir}/${folder}`, { withFileTypes: true }).flatMap((entry) => {
+    const path = `${folder}/${entry.name}`
+    if (entry.isDirectory()) return sourcesIn(path)
+    return /(?<!\.test)\.ts$/.test(path) ? [path] : []
+  })
 }

@@ -61,7 +61,7 @@ export async function startAgent(run: RunFile, signal?: AbortSignal): Promise<Ag
       // The agent may have another uid. Other users cannot enter the archive.
       await chmod(join(archive, 'evidence.jsonl'), 0o666)
     }
-    const [golden, compiled] = [goldenDir(), await compiledDir()]
+    const [golden, compiled] = [goldenDir(), compiledDir()]
     for (const shared of [golden, compiled]) {
       await mkdir(shared, { recursive: true })
       // Let all users read these folders, because a lab may have another uid. It reads them through a bind mount, so

@@ -40,7 +40,7 @@ export async function preparedLayers(
 /** The cache fits the image because a lab always sees halab at the same path, and as the same user. */
 async function compileCache(arch: Arch): Promise<readonly Entry[]> {
   const place = join(CACHE, 'compiled', IMAGE_COMPILED)
-  if (arch === thisArch()) return copies(await compiledDir(), place)
+  if (arch === thisArch()) return copies(compiledDir(), place)
   const why = `This image was built on ${thisArch()}, so it has no compile cache.
 This file prevents Pods from making one, which takes longer than a start without it.\n`
   return [textFile(join(place, 'README'), why)]
