@@ -1,9 +1,10 @@
-import { spawn } from 'node:child_process'
+import { execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdir, mkdtemp, open, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { promisify } from 'node:util'
 import { expect, onTestFinished, test } from 'vitest'
 import { errorBody } from '../errors.ts'
 import { poll } from '../polling.ts'
@@ -31,4 +32,22 @@ test('an agent whose log is on a full disk continues to run', async () => {
   expect([await ask(), await ask(), await ask()]).toEqual(Array(3).fill('prepare-failed'))
   await client.post('/v1/end')
   expect(await ended).toEqual([0, null])
+}, 90_000)
+
+test('the agent does not load the large packages that only some labs need', async () => {
+  const script = `
+    const { registerHooks } = await import('node:module')
+    registerHooks({ load: (url, context, next) => (console.log(url), next(url, context)) })
+    await import('./lab.ts')
+    await import('./api/server.ts')`
+  const { stdout } = await promisify(execFile)(
+    process.execPath,
+    ['--input-type=module', '-e', script],
+    {
+      cwd: dirname(MAIN),
+    },
+  )
+  const packages = new Set(stdout.match(/(?<=\/node_modules\/)[^/]+/g))
+  expect(packages).toContain('undici')
+  for (const name of ['@peculiar', '@grpc', '@kubernetes']) expect(packages).not.toContain(name)
 }, 90_000)
