@@ -9,8 +9,9 @@ import { type Authority, openAuthority, type PemPair } from './certificates.ts'
 import { homeOf } from './environment.ts'
 import { ENDPOINT, PORTS, WORKSTATION_KUBECONFIG } from './facts.ts'
 import { kubeconfig } from './kubeconfig.ts'
-import { layout } from './layout.ts'
+import { hasKubelet, layout } from './layout.ts'
 import { ADMIN, MASTERS } from './pki.ts'
+import { CRICTL_FILES } from './runtime-files.ts'
 import { shellFiles } from './shell-files.ts'
 import type { AgentCredentials, ClusterSpec, NodeFiles } from './spec.ts'
 
@@ -40,6 +41,7 @@ export async function adoptedFiles(spec: ClusterSpec, pems: Authorities): Promis
             kubeconfig(`https://${ENDPOINT.name}:${PORTS.api}`, ca, ADMIN, learner),
           ),
         }),
+        ...(hasKubelet(node) && CRICTL_FILES),
         ...shellFiles(node, 'image'),
         [`${homeOf(node)}/.ssh/lab-key`]: secret(`${sshKey}\n`),
       }),

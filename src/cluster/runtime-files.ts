@@ -9,9 +9,12 @@ image-endpoint: ${RUNTIME_ENDPOINT}
 timeout: 10
 `
 
+/** crictl's own timeout is 2 s. On a busy machine, that is too short for a runtime to report a container as killed. */
+export const CRICTL_FILES = { '/etc/crictl.yaml': readable(CRICTL_CONFIG) }
+
 export function runtimeFiles(): Record<string, NodeFile> {
   return {
-    '/etc/crictl.yaml': readable(CRICTL_CONFIG),
+    ...CRICTL_FILES,
     '/etc/default/kubelet': readable('KUBELET_EXTRA_ARGS=\n'),
     [NETWORK_README]: readable(NETWORK_README_CONTENT),
   }
