@@ -16,8 +16,7 @@ export const lab = defineLab({
   topology: { controlPlanes: 3, workers: 1, etcd: 'stacked', balancers: 1 },
   addons: ['kubeadm'],
   setup: shortenCertificates,
-  engines: ['namespaces'],
-  notOn: { kind: 'This lab has not been tested on kind yet.' },
+  engines: ['namespaces', 'kind'],
   tasks: [
     {
       id: 'how-many',

@@ -24,8 +24,7 @@ export const lab = defineLab({
   topology: { controlPlanes: 3, workers: 1, etcd: 'stacked', balancers: 1 },
   addons: ['kubeadm'],
   setup: damageNode,
-  engines: ['namespaces'],
-  notOn: { kind: 'This lab has not been tested on kind yet.' },
+  engines: ['namespaces', 'kind'],
   tasks: [
     {
       id: 'remove-member',
