@@ -50,7 +50,8 @@ backend kube-apiservers
     balance roundrobin
     option httpchk GET /readyz
     http-check expect status 200
-    default-server check check-ssl verify none inter 500ms fastinter 250ms downinter 250ms fall 2 rise 1 on-marked-down shutdown-sessions
+    # ssl-max-ver only saves CPU time in this lab: with TLS 1.2, a repeated check needs no key exchange.
+    default-server check check-ssl verify none ssl-max-ver TLSv1.2 inter 500ms fastinter 250ms downinter 250ms fall 2 rise 1 on-marked-down shutdown-sessions
 ${servers.join('\n')}
 `
 }
