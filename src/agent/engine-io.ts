@@ -8,14 +8,16 @@ interface EngineIoOptions {
   reach(stage: string): void
   /** Whether the lab has booted. Until then, nobody can use its nodes. */
   isBooted(): boolean
+  readonly isAtRest: () => boolean
   /** Powers a node on, and records that as done by the learner. */
   powerOn(node: NodeName): void
 }
 
 /** Records what an engine reports about its nodes as evidence. */
-export function engineIo({ log, reach, isBooted, powerOn }: EngineIoOptions): EngineIo {
+export function engineIo({ log, reach, isBooted, isAtRest, powerOn }: EngineIoOptions): EngineIo {
   return {
     stage: reach,
+    isAtRest,
     process({ node, component, pid, event, code, signal, by }) {
       log.append({
         ...{ kind: 'process', node, component, pid, event },

@@ -19,9 +19,14 @@ export interface Idleness {
   readonly limitMs: number
 }
 
-export function isIdle({ state, attached, awayMs, map, timed, limitMs }: Idleness): boolean {
-  if (limitMs === 0 || state !== 'ready' || attached > 0 || timed) return false
-  return awayMs >= limitMs && !isFaultOn(map)
+export function isIdle(lab: Idleness): boolean {
+  const { state, awayMs, limitMs } = lab
+  return limitMs > 0 && state === 'ready' && awayMs >= limitMs && !isBusy(lab)
+}
+
+/** Whether a client, a timed task or an experiment needs the lab. Such a lab is also probed at the full rate. */
+export function isBusy({ attached, timed, map }: Idleness): boolean {
+  return attached > 0 || timed || isFaultOn(map)
 }
 
 /**

@@ -6,6 +6,7 @@ import type { Evidence } from '../wire/evidence.ts'
 import type { NodeSummary } from '../wire/lab.ts'
 import type { Results } from '../wire/results.ts'
 import type { MapState } from '../wire/state.ts'
+import { LIMITS } from './limits.ts'
 
 /** Kinds of evidence that are sent to pages immediately. Pages learn of all other evidence through the map. */
 const NOTABLE = new Set<Evidence['kind']>([
@@ -23,8 +24,6 @@ export interface LabEvents {
   readonly map: MapState
   apply(line: Evidence): void
   publish(event: AgentEvent): void
-  /** Publishes the map if it has changed since it was last published and there are listeners. */
-  publishMap(): void
   /** Publishes the results, unless they are the same as those published last. Returns whether they were published. */
   publishResults(results: Results): boolean
   /** Resets the map. Called when a new epoch starts. */
@@ -36,22 +35,27 @@ export function createLabEvents(nodes: readonly NodeSummary[]): LabEvents {
   const events = new EventEmitter<{ event: [AgentEvent] }>()
   events.setMaxListeners(0)
   let map = initialMap(nodes)
-  let mapTold: MapState | undefined
+  let mapTimer: NodeJS.Timeout | undefined
   let resultsTold = ''
   const publish = (event: AgentEvent) => void events.emit('event', event)
+  /** Publishes the new map a moment later, so that a burst of changes becomes one event. */
+  const setMap = (next: MapState) => {
+    if (next === map) return
+    map = next
+    if (events.listenerCount('event') === 0) return
+    mapTimer ??= setTimeout(() => {
+      mapTimer = undefined
+      publish({ type: 'map', map })
+    }, LIMITS.mapEveryMs)
+  }
   return {
     get map() {
       return map
     },
     publish,
     apply(line) {
-      map = reduceMap(map, line)
+      setMap(reduceMap(map, line))
       if (NOTABLE.has(line.kind)) publish({ type: 'evidence', line })
-    },
-    publishMap() {
-      if (map === mapTold || events.listenerCount('event') === 0) return
-      mapTold = map
-      publish({ type: 'map', map })
     },
     publishResults(results) {
       const text = JSON.stringify(results)
@@ -60,9 +64,7 @@ export function createLabEvents(nodes: readonly NodeSummary[]): LabEvents {
       publish({ type: 'results', results })
       return true
     },
-    reset() {
-      map = initialMap(nodes)
-    },
+    reset: () => setMap(initialMap(nodes)),
     listen(listener) {
       events.on('event', listener)
       return () => events.off('event', listener)

@@ -1,5 +1,6 @@
 import { readdir, readFile } from 'node:fs/promises'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { apiServerReady, createHistory, during } from '../grading/index.ts'
 import { agentClient } from '../wire/agent-client.ts'
 import type { Evidence } from '../wire/evidence.ts'
 import type { Results } from '../wire/results.ts'
@@ -60,6 +61,38 @@ test('a lab has three etcd members, five Nodes, and mirror Pods of its real proc
     return pods.match(/1\/1 +Running/g)?.length === 12 || undefined
   })
   expect(await kubectl('-n', 'kube-system', 'logs', 'etcd-cp-2', '--tail=5')).toContain('"level"')
+})
+
+test('a lab at rest is probed less often without a gap, and once more just before a fault', async () => {
+  // Requests of the client `pool` do not count as use, so they leave the lab at rest.
+  const agent = agentClient(`${halab.runtime}/${LAB}/agent.sock`, 'pool')
+  const lines = async () => {
+    const all: Evidence[] = []
+    for await (const line of agent.evidence()) all.push(line)
+    return all
+  }
+  const readyz = async () =>
+    (await lines()).flatMap((line) =>
+      line.kind === 'api' && line.target === 'cp-3' && line.op === 'readyz' ? [line] : [],
+    )
+  const slow = await eventually('probes at the slow rate', async () =>
+    (await readyz()).find(({ count, sinceMs, ms }) => count > 1 && ms - sinceMs > 1000 * count),
+  )
+  const target = 'cp-3/kube-apiserver'
+  await agent.post('/v1/faults', { fault: 'freeze', target })
+  const failed = await eventually('a failed probe', async () =>
+    (await readyz()).find(({ n, ok }) => n > slow.n && !ok),
+  )
+  await agent.post('/v1/faults', { fault: 'thaw', target })
+  await eventually('the recovery', async () => (await readyz()).at(-1)?.ok || undefined)
+
+  // The next slow probe was not due yet, so only the fault can have caused this one.
+  const lastGood = (await readyz()).findLast(({ n }) => n < failed.n)
+  expect(lastGood?.sinceMs).toBeGreaterThanOrEqual(slow.ms)
+  const history = createHistory()
+  for (const line of await lines()) history.append(line)
+  const { holding, gaps } = apiServerReady(history, 'cp-3')
+  expect(during(holding, { from: slow.sinceMs, to: failed.sinceMs }, gaps).seen).toBe('yes')
 })
 
 test('the learner is uid 1000 without capabilities, cannot reach the host, and is root only on nodes', async () => {

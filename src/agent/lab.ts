@@ -21,7 +21,6 @@ import type { AgentEvent, FaultReceipt, FaultRequest } from '../wire/agent-api.t
 import type { Evidence, LabState } from '../wire/evidence.ts'
 import type { NodeSummary, RunSummary } from '../wire/lab.ts'
 import { REPAIRS } from '../wire/repairs.ts'
-import type { Results } from '../wire/results.ts'
 import type { MapState } from '../wire/state.ts'
 import { createLabEvents, type LabEvents } from './lab-events.ts'
 import type { BootedCluster } from './boot/boot.ts'
@@ -41,7 +40,8 @@ import { LIMITS } from './limits.ts'
 import { liveQuery } from './live-query.ts'
 import { createNotice, type Notice } from './notice.ts'
 import { startRecorder, type Recorder } from './recorder/index.ts'
-import { isIdle } from './idle.ts'
+import { type Idleness, isBusy, isIdle } from './idle.ts'
+import { createPace } from './pace/pace.ts'
 import { createPrewarmedState, type PrewarmedState } from './prewarmed.ts'
 import { createPresence, type Presence } from './presence.ts'
 import { createPauser, type LabPauser, type PauseReason } from './pause-resume.ts'
@@ -62,7 +62,7 @@ export interface Lab {
   readonly booted: BootedCluster | undefined
   /** Returns the node with this name. Throws `lab-not-ready`, `lab-paused`, `unknown-node`. */
   node(name: string): Node
-  /** Resolves when the lab is neither booting nor being reset. Callers that need nodes wait for this. */
+  /** Resolves when the lab is not booting, being reset or at rest. Callers that need nodes wait for this. */
   started(): Promise<void>
   summary(): RunSummary
   map(): MapState
@@ -75,8 +75,8 @@ export interface Lab {
   pause(by?: PauseReason): Promise<void>
   resume(): Promise<void>
   /**
-   * Waits while the lab is being resumed. Throws `lab-paused` if the lab is paused. Callers that need a running lab
-   * call this first.
+   * Waits while the lab is being resumed, or probed after a rest. Throws `lab-paused` if the lab is paused. Callers
+   * that need a running lab call this first.
    */
   awake(): Promise<void>
   /** Claims a prewarmed lab for a learner and resumes it. Throws `not-kept`. */
@@ -150,7 +150,7 @@ class RunningLab implements Lab {
   readonly history: History
   readonly query: LiveQuery
   readonly terminals: Terminals
-  readonly presence = createPresence()
+  readonly presence = createPresence(undefined, () => void this.#pace.wake())
   readonly pool: PrewarmedState | undefined
   grading!: GradingSession
   booted: BootedCluster | undefined
@@ -161,6 +161,7 @@ class RunningLab implements Lab {
   readonly #archive = openRunArchive(paths.archive)
   readonly #unwritten = createUnwritten(() => this.log.error ?? this.#archive.error)
   readonly #over = new AbortController()
+  readonly #pace = createPace(() => isBusy(this.#idleness()), this.#over.signal)
   readonly #idleMs: number
   readonly #notice: Notice
   readonly #status: Status
@@ -204,6 +205,7 @@ class RunningLab implements Lab {
         ...(this.pool && { pool: this.pool.summary }),
       }),
       measure: () => this.booted?.cluster.memoryBytes(),
+      isAtRest: () => this.#pace.isSlow,
       tell: (summary) => this.#events.publish({ type: 'run', run: summary }),
       keep: (summary) => this.#archive.keepRun(summary),
     })
@@ -223,31 +225,27 @@ class RunningLab implements Lab {
       status: this.#status,
       inTurn: (work) => this.#inTurn(work),
       pauseCluster: () => this.#pauseCluster(),
-      isIdle: () => this.#isIdle(),
+      isIdle: () => isIdle(this.#idleness()),
       now: () => this.#clock.now(),
       boot: () => this.#boot.signal,
     })
   }
 
   begin(): void {
-    const mapBeat = setInterval(() => this.#events.publishMap(), LIMITS.mapEveryMs)
-    const gradeBeat = setInterval(() => void this.#grade(), LIMITS.gradeEveryMs)
-    const messageBeat = setInterval(() => {
+    const { signal } = this.#over
+    const tellMessages = () => {
       const isInUse = this.#status.state === 'ready' && this.presence.attached > 0
       const hasEnded = isInUse && this.#notice.shown(LIMITS.messagesEveryMs)
       if (this.#unwritten.hasChanged() || hasEnded) this.#status.tell()
-    }, LIMITS.messagesEveryMs)
+    }
+    this.#pace.every(LIMITS.messagesEveryMs, tellMessages, signal)
+    this.#pace.every(LIMITS.gradeEveryMs, () => void this.#grade(), signal)
     const idleBeat = setInterval(
       () =>
         void this.#pauser.pauseIfIdle().catch((error: unknown) => console.error('idle:', error)),
       Math.min(LIMITS.idleEveryMs, this.#idleMs / 4 || LIMITS.idleEveryMs),
     )
-    this.#over.signal.addEventListener('abort', () => {
-      clearInterval(mapBeat)
-      clearInterval(gradeBeat)
-      clearInterval(messageBeat)
-      clearInterval(idleBeat)
-    })
+    signal.addEventListener('abort', () => clearInterval(idleBeat))
     this.#status.to('booting')
     void this.#bootUp()
   }
@@ -268,6 +266,7 @@ class RunningLab implements Lab {
             log: this.log,
             reach: (name) => this.#status.reach(name),
             isBooted: () => this.booted !== undefined,
+            isAtRest: () => this.#pace.isSlow,
             powerOn: (node) => void rootPower.endReboot(node),
           }),
           changePower: rootPower.change,
@@ -291,6 +290,7 @@ class RunningLab implements Lab {
         probes: this.spec.probes ?? [],
         watch: this.spec.watch ?? [],
         clock: this.#clock,
+        pace: this.#pace,
         record: (observation) => void this.log.append(observation),
         noRoom: () => this.log.noRoom,
         writes: this.spec.recorder?.writes ?? 'on',
@@ -324,7 +324,7 @@ class RunningLab implements Lab {
       passed: (task) =>
         this.grading.results().tasks.some(({ id, status }) => id === task && status === 'pass'),
       record: (observation) => void this.log.append(observation),
-      inTurn: (work) => this.#inTurn(work),
+      inTurn: (work) => this.#pace.wake().then(() => this.#inTurn(work)),
       // Publish later, because a director may cover the lab before `startDirector` has returned.
       onCover: () => queueMicrotask(() => this.#status.tell()),
     })
@@ -359,7 +359,7 @@ class RunningLab implements Lab {
     })
   }
 
-  started = () => this.#past(['resetting', 'booting'])
+  started = () => this.#pace.wake().then(() => this.#past(['resetting', 'booting']))
   unpaused = () => this.#past(['paused'])
 
   /** Resolves when the lab's state is none of `states`. */
@@ -376,7 +376,7 @@ class RunningLab implements Lab {
 
   pause = (by?: PauseReason) => this.#pauser.pause(by)
   resume = () => this.#pauser.resume()
-  awake = () => this.#pauser.awake()
+  awake = () => this.#pace.wake().then(() => this.#pauser.awake())
   claim = () => this.#pauser.claim()
 
   async #pauseCluster(): Promise<PausedCluster | undefined> {
@@ -393,15 +393,15 @@ class RunningLab implements Lab {
     })
   }
 
-  #isIdle(): boolean {
-    return isIdle({
+  #idleness(): Idleness {
+    return {
       state: this.#status.state,
       attached: this.presence.attached,
       awayMs: this.presence.awayMs,
       map: this.map(),
       timed: this.grading.isTimed(),
       limitMs: this.#idleMs,
-    })
+    }
   }
 
   async reset(): Promise<void> {
@@ -452,9 +452,7 @@ class RunningLab implements Lab {
     return this.#events.map
   }
 
-  onEvent(listener: (event: AgentEvent) => void): () => void {
-    return this.#events.listen(listener)
-  }
+  onEvent = (listener: (event: AgentEvent) => void) => this.#events.listen(listener)
 
   recorderWrites(how: RecorderWrites): void {
     this.#recorder?.writes(how)
@@ -478,11 +476,12 @@ class RunningLab implements Lab {
   #see(line: Evidence): void {
     this.history.append(line)
     this.#events.apply(line)
+    this.#pace.see(line)
   }
 
   async #grade(): Promise<void> {
     if (this.#status.state !== 'ready') return
-    const results: Results = await this.grading.evaluate()
+    const results = await this.grading.evaluate()
     if (this.#events.publishResults(results)) this.#archive.keepResults(results)
   }
 

@@ -18,6 +18,16 @@ export const LIMITS = {
   readyzEveryMs: 500,
   readEveryMs: 1000,
   etcdEveryMs: 500,
+  /**
+   * Time between two probes, and between two gradings, while the lab is at rest. It must stay well below the 3 s after
+   * which graders take missing results for a gap.
+   */
+  slowEveryMs: 2000,
+  /**
+   * A lab is at rest when nothing has happened for this long. This is longer than the time between two lines of a probe
+   * that keeps failing, and than the 15 s after which a standby takes over a Lease.
+   */
+  slowAfterMs: 20_000,
   /** Equal results are combined into one line of evidence, which covers at most this much time. */
   summaryMs: 5000,
   /** Renewals of one Lease are recorded at most this often. */
@@ -76,10 +86,12 @@ export const LIMITS = {
   messagesEveryMs: 1000,
   /** For how long a notice is shown while the lab is ready and in use. This is enough to notice it and to read it. */
   noticeMs: 120_000,
-  /** How often tasks are graded, and how often the map is checked for changes. */
+  /** How often tasks are graded, and how often at most a changed map is published. */
   gradeEveryMs: 1000,
   mapEveryMs: 100,
+  /** How often at most the lab's memory is measured, which takes 0.1 s of CPU time: in use, and at rest. */
   memoryEveryMs: 5000,
+  slowMemoryEveryMs: 60_000,
   /**
    * How often the lab checks whether it is idle. If the idle limit is short, it checks four times within that limit.
    */

@@ -1,4 +1,4 @@
-/** Tracks whether any client uses the lab, because an unused lab may be paused. */
+/** Tracks whether any client uses the lab, because an unused lab is probed less often, and may be paused. */
 import type { ClientName } from '../wire/agent-client.ts'
 
 export interface Presence {
@@ -11,7 +11,11 @@ export interface Presence {
   readonly awayMs: number
 }
 
-export function createPresence(now: () => number = () => performance.now()): Presence {
+/** `onUse` is called whenever a client that counts as a user connects or sends a request. */
+export function createPresence(
+  now: () => number = () => performance.now(),
+  onUse?: () => void,
+): Presence {
   let attached = 0
   let lastMs = now()
   // Neither the server that keeps a prewarmed lab nor the relay that copies the evidence counts as a user.
@@ -20,6 +24,7 @@ export function createPresence(now: () => number = () => performance.now()): Pre
     attach(client) {
       if (!counts(client)) return () => undefined
       attached += 1
+      onUse?.()
       let there = true
       return () => {
         if (!there) return
@@ -29,7 +34,9 @@ export function createPresence(now: () => number = () => performance.now()): Pre
       }
     },
     touch(client) {
-      if (counts(client)) lastMs = now()
+      if (!counts(client)) return
+      lastMs = now()
+      onUse?.()
     },
     get attached() {
       return attached

@@ -15,6 +15,8 @@ export interface StatusParts {
   more(): Pick<RunSummary, 'covered' | 'notice' | 'paused' | 'pool' | 'unwritten'>
   /** Memory that the lab's nodes use, in bytes; undefined while there are none. */
   measure(): Promise<number> | undefined
+  /** Whether the lab is at rest, so that its memory hardly changes. */
+  isAtRest(): boolean
   /** Publishes the summary. Called on every change. */
   tell(run: RunSummary): void
   keep(run: RunSummary): void
@@ -50,7 +52,7 @@ export function createStatus(parts: StatusParts): Status {
     const now = performance.now()
     const due =
       state === 'ready'
-        ? now - measuredAt > LIMITS.memoryEveryMs
+        ? now - measuredAt > (parts.isAtRest() ? LIMITS.slowMemoryEveryMs : LIMITS.memoryEveryMs)
         : state === 'paused' && measuredAt === -Infinity
     const measuring = due ? parts.measure() : undefined
     if (measuring) {

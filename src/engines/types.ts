@@ -64,6 +64,8 @@ export interface EngineIo {
   rebooted(node: NodeName): void
   /** A component was stopped or continued, but not by the engine. */
   stopped(component: SuspendedComponent, isStopped: boolean): void
+  /** Whether the lab is at rest. The engine may then look at its nodes less often. */
+  isAtRest?(): boolean
 }
 
 export interface Cluster extends AsyncDisposable {

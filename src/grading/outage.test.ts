@@ -29,6 +29,16 @@ it('measures the longest time without a write, from one success to the next', ()
   expect(outage).toMatchObject({ longestMs: 3250, knownUntil: 5000 })
 })
 
+it('measures an outage that begins in a lab at rest as it would at the full rate', () => {
+  const write = { kind: 'api', target: 'lb', op: 'write', tookMs: 2, count: 2 } as const
+  const atRest = probed()
+  atRest.log.write(2000, { ...write, ok: true, sinceMs: 0, slow: true })
+  atRest.log.write(7000, { ...write, ok: false, sinceMs: 3900 })
+  const inUse = probed([0, 3650, true], [3900, 7000, false])
+  const window = { from: 0, to: 7000 }
+  expect(writeOutage(atRest.context, window)).toEqual(writeOutage(inUse.context, window))
+})
+
 it('includes an outage that lasts until the last probe', () => {
   const { context } = probed([0, 1000, true], [1250, 8000, false])
   expect(writeOutage(context, { from: 0, to: 60_000 }).longestMs).toBe(7000)

@@ -74,6 +74,8 @@ export interface ApiObservation {
    * next one.
    */
   readonly untilMs?: number
+  /** Set if the last of the combined probes was sent at the slow rate of a lab at rest. */
+  readonly slow?: true
 }
 
 /**

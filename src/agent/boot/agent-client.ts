@@ -13,7 +13,7 @@ const SERVICE_NAME = 'kubernetes'
 export function agentClient(
   { cluster, credentials }: Pick<BootedCluster, 'cluster' | 'credentials'>,
   address: string,
-  who: 'recorder' | 'grader',
+  who: 'recorder' | 'grader' | 'anonymous',
   timeoutMs?: number,
 ): KubeClient {
   return createKubeClient({
@@ -21,7 +21,7 @@ export function agentClient(
     ...cluster.reach(address, PORTS.api),
     ...(address === ENDPOINT.address && { servername: SERVICE_NAME }),
     ca: credentials.ca,
-    ...credentials[who],
+    ...(who !== 'anonymous' && credentials[who]),
     ...(timeoutMs !== undefined && { timeoutMs }),
   })
 }

@@ -4,12 +4,11 @@
  * different object.
  */
 import type { Held } from '../../grading/index.ts'
-import type { KubeClient } from '../../kube/index.ts'
-import { failureReason } from '../../kube/index.ts'
+import { failureReason, type Requester } from '../../kube/index.ts'
 import type { ApiObservation, Observation } from '../../wire/evidence.ts'
 import type { LabClock } from '../clock.ts'
 import { LIMITS } from '../limits.ts'
-import { every } from './every.ts'
+import type { Pace } from '../pace/pace.ts'
 import { type Sum, summary } from './summary.ts'
 
 export const RECORDER_NAMESPACE = 'halab-recorder'
@@ -19,14 +18,16 @@ interface Probe {
   readonly status?: number
   readonly reason?: string
   readonly tookMs: number
+  readonly slow?: true
 }
 
 export interface ApiProbeOptions {
   readonly target: string
   readonly op: ApiObservation['op']
   readonly everyMs: number
-  readonly client: KubeClient
+  readonly client: Requester
   readonly clock: LabClock
+  readonly pace: Pace
   readonly record: (observation: Observation) => void
   /**
    * Whether a result is evidence. A failure is not if the recorder's own link to the lab is gone, or if the target has
@@ -42,7 +43,7 @@ export interface ApiProbeOptions {
  * Sends probes until `signal` aborts. The returned function returns the latest result if it has not been recorded yet.
  */
 export function probeApi(options: ApiProbeOptions, signal: AbortSignal): () => Held | undefined {
-  const { target, op, client, clock, record, counts } = options
+  const { target, op, client, clock, pace, record, counts } = options
   const sums = summary<Probe>(LIMITS.summaryMs)
   const lineOf = ({ value, count, sinceMs, untilMs }: Sum<Probe>): Held => ({
     ...{ kind: 'api', target, op, ...value, count },
@@ -53,16 +54,18 @@ export function probeApi(options: ApiProbeOptions, signal: AbortSignal): () => H
     for (const sum of told) record(lineOf(sum))
   }
   let last = -Infinity
-  every(
+  pace.every(
     options.everyMs,
     async () => {
       const asked = clock.now()
       if (!options.isDue(asked - last)) return
       last = asked
+      const rate = pace.isSlow && ({ slow: true } as const)
       const probe = await ask(client, target, op, signal)
       if (signal.aborted || probe === null || !counts(probe.ok)) return
       options.onProbe(probe.ok, asked)
-      tell(sums.push(`${probe.ok} ${probe.status} ${probe.reason}`, probe, asked, clock.now()))
+      const key = `${probe.ok} ${probe.status} ${probe.reason}`
+      tell(sums.push(key, { ...probe, ...rate }, asked, clock.now()))
     },
     signal,
   )
@@ -74,7 +77,7 @@ let counter = 0
 
 /** Sends one probe. Returns null if its result says nothing about the health of the server. */
 async function ask(
-  client: KubeClient,
+  client: Requester,
   target: string,
   op: ApiObservation['op'],
   signal: AbortSignal,
@@ -99,7 +102,7 @@ async function ask(
 const objects = `/api/v1/namespaces/${RECORDER_NAMESPACE}/configmaps`
 
 async function send(
-  client: KubeClient,
+  client: Requester,
   target: string,
   op: ApiObservation['op'],
   signal: AbortSignal,

@@ -3,8 +3,8 @@ import type { Cluster, Node } from '../../engines/types.ts'
 import type { BalancerObservation, Observation } from '../../wire/evidence.ts'
 import type { LabClock } from '../clock.ts'
 import { LIMITS } from '../limits.ts'
+import type { Pace } from '../pace/pace.ts'
 import { askEnvoy } from './envoy.ts'
-import { every } from './every.ts'
 import { gapRecorder } from './gaps.ts'
 import { askHaproxy } from './haproxy.ts'
 
@@ -12,11 +12,12 @@ export interface BalancerOptions {
   readonly cluster: Cluster
   readonly node: Node
   readonly clock: LabClock
+  readonly pace: Pace
   readonly record: (observation: Observation) => void
 }
 
 export function recordBalancer(
-  { cluster, node, clock, record }: BalancerOptions,
+  { cluster, node, clock, pace, record }: BalancerOptions,
   signal: AbortSignal,
 ): void {
   const gap = gapRecorder(`balancer/${node.name}`, clock, record, signal)
@@ -28,7 +29,7 @@ export function recordBalancer(
         ? []
         : [{ ...seen, up: false, connections: 0, removed: true as const }],
     )
-  every(
+  pace.every(
     LIMITS.balancerEveryMs,
     async () => {
       const asked = clock.now()
@@ -71,13 +72,12 @@ function isNews(now: BalancerObservation, last: BalancerObservation, ageMs: numb
  * evidence also shows when two balancers have the address.
  */
 export function recordEndpoint(
-  node: Node,
+  { node, pace, record }: BalancerOptions,
   address: string,
-  record: (observation: Observation) => void,
   signal: AbortSignal,
 ): void {
   let known: boolean | undefined
-  every(
+  pace.every(
     LIMITS.balancerEveryMs,
     async () => {
       const held = (await node.addresses()).includes(address)

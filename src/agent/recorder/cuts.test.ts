@@ -1,6 +1,7 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import type { NetworkView, Node } from '../../engines/types.ts'
 import type { Observation } from '../../wire/evidence.ts'
+import { createPace } from '../pace/pace.ts'
 import { LIMITS } from '../limits.ts'
 import { echoBook } from './cut-echoes.ts'
 import { type NodeView, cutBook, cutMemory, recordCuts } from './cuts.ts'
@@ -92,7 +93,8 @@ it('silence after a cut is not recorded, even if it took long to connect the nod
   let isUnplugged = true
   const record = (observation: Observation) => void told.push(observation)
   const isExplained = (a: string, b: string) => isUnplugged && a !== b
-  recordCuts({ ...cutMemory(), nodes, record, isExplained }, over.signal)
+  const pace = createPace(() => false, over.signal)
+  recordCuts({ ...cutMemory(), nodes, pace, record, isExplained }, over.signal)
   await vi.advanceTimersByTimeAsync(10_000)
   isUnplugged = false
   seen['cp-1'] = null

@@ -5,8 +5,8 @@
 import type { NetworkView, Node } from '../../engines/types.ts'
 import type { FaultObservation, Observation } from '../../wire/evidence.ts'
 import { LIMITS } from '../limits.ts'
+import type { Pace } from '../pace/pace.ts'
 import { type EchoBook, echoBook, pairOf } from './cut-echoes.ts'
-import { every } from './every.ts'
 
 /** State that is kept while the recorder is paused: the recorded cuts, and the times during which nodes were apart. */
 export interface CutMemory {
@@ -18,16 +18,17 @@ export const cutMemory = (): CutMemory => ({ cuts: cutBook(), echoes: echoBook()
 
 export interface CutsOptions extends CutMemory {
   readonly nodes: readonly Node[]
+  readonly pace: Pace
   /** Whether the evidence already explains why two nodes cannot reach each other. */
   readonly isExplained: (a: string, b: string) => boolean
   readonly record: (observation: Observation) => void
 }
 
 export function recordCuts(
-  { nodes, cuts, echoes, isExplained, record }: CutsOptions,
+  { nodes, cuts, echoes, pace, isExplained, record }: CutsOptions,
   signal: AbortSignal,
 ): void {
-  every(
+  pace.every(
     LIMITS.cutsEveryMs,
     async () => {
       /** Nodes whose network could not be looked at. */
@@ -43,6 +44,8 @@ export function recordCuts(
       )
       if (signal.aborted) return
       const views = seen.flat()
+      // A cut is recorded only when the next check confirms it, so that check must come soon.
+      if (views.some(({ silent }) => silent.length > 0)) void pace.wake()
       const hasNoRoute = (name: string) =>
         views.some((each) => each.node === name && !each.hasRoute)
       const now = performance.now()

@@ -3,13 +3,14 @@ import { ENDPOINT } from '../../cluster/facts.ts'
 import { etcdNodes } from '../../cluster/layout.ts'
 import type { Node } from '../../engines/types.ts'
 import type { AppProbe, Held, RecorderWrites } from '../../grading/index.ts'
-import type { KubeClient } from '../../kube/index.ts'
+import { anonymousFirst, type KubeClient, type Requester } from '../../kube/index.ts'
 import type { ApiObservation, Observation } from '../../wire/evidence.ts'
 import type { NodeRole, Topology } from '../../wire/lab.ts'
 import { agentClient } from '../boot/agent-client.ts'
 import type { BootedCluster } from '../boot/boot.ts'
 import type { LabClock } from '../clock.ts'
 import { LIMITS } from '../limits.ts'
+import type { Pace } from '../pace/pace.ts'
 import { probeApi } from './api-probes.ts'
 import { probeApp } from './app-probes.ts'
 import { recordBalancer, recordEndpoint } from './balancer.ts'
@@ -24,6 +25,7 @@ export interface SessionOptions {
   /** Probes of the lab's applications. */
   readonly probes: readonly AppProbe[]
   readonly clock: LabClock
+  readonly pace: Pace
   readonly record: (observation: Observation) => void
   /** Whether the evidence already explains why two nodes cannot reach each other. */
   readonly isExplained: (a: string, b: string) => boolean
@@ -42,15 +44,16 @@ export interface Session extends AsyncDisposable {
 
 /** Returns the latest result of a probe if it has not been recorded yet. */
 type Holding = () => Held | undefined
+type ClientOf = (address: string, who?: 'recorder' | 'anonymous') => KubeClient
 
 export function observe(options: SessionOptions, kept: Kept): Session {
-  const { booted, topology, clock, record, isExplained } = options
+  const { booted, topology, clock, pace, record, isExplained } = options
   const { cluster, credentials } = booted
   const over = new AbortController()
   const { signal } = over
   const clients: KubeClient[] = []
-  const clientOf = (address: string): KubeClient => {
-    const client = agentClient(booted, address, 'recorder', 2 * LIMITS.probeTimeoutMs)
+  const clientOf: ClientOf = (address, who = 'recorder') => {
+    const client = agentClient(booted, address, who, 2 * LIMITS.probeTimeoutMs)
     clients.push(client)
     return client
   }
@@ -64,10 +67,11 @@ export function observe(options: SessionOptions, kept: Kept): Session {
   // Leave out the workstation. If an ssh connection of the learner breaks, it stays silent until the learner connects
   // again, which would look like a cut.
   const machines = [...cluster.nodes.values()].filter(({ role }) => role !== 'workstation')
-  recordCuts({ ...kept.cuts, nodes: machines, record, isExplained }, signal)
+  recordCuts({ ...kept.cuts, nodes: machines, pace, record, isExplained }, signal)
   for (const node of nodesOf(options, 'load-balancer')) {
-    recordBalancer({ cluster, node, clock, record }, signal)
-    if (topology.balancers > 1) recordEndpoint(node, ENDPOINT.address, record, signal)
+    const balancer = { cluster, node, clock, pace, record }
+    recordBalancer(balancer, signal)
+    if (topology.balancers > 1) recordEndpoint(balancer, ENDPOINT.address, signal)
   }
   return {
     held: () => held.map((each) => each()).filter((each) => each !== undefined),
@@ -81,31 +85,36 @@ export function observe(options: SessionOptions, kept: Kept): Session {
 function observeApi(
   options: SessionOptions,
   { memory, writes }: Kept,
-  clientOf: (address: string) => KubeClient,
+  clientOf: ClientOf,
   signal: AbortSignal,
 ): Holding[] {
-  const { booted, clock, record } = options
+  const { booted, clock, pace, record } = options
   const controlPlanes = nodesOf(options, 'control-plane')
   const health = serverHealth()
   const held: Holding[] = []
-  const probe = (target: string, client: KubeClient, op: ApiObservation['op'], everyMs: number) => {
+  const probe = (target: string, client: Requester, op: ApiObservation['op'], everyMs: number) => {
     const onProbe = (ok: boolean, askedMs: number): void => {
       if (op === 'readyz') health.report(target, ok, askedMs)
     }
     const isDue = (sinceLastMs: number): boolean =>
       op !== 'write' ||
       (isWritten(target, writes()) &&
-        (writes() === 'on' || sinceLastMs >= LIMITS.sparseWriteEveryMs))
+        (writes() === 'on' || pace.isSlow || sinceLastMs >= LIMITS.sparseWriteEveryMs))
     const counts = (ok: boolean): boolean =>
       memory.counts(`api/${target}/${op}`, ok) && (ok || booted.cluster.hasOwnLink())
-    const common = { target, op, everyMs, client, clock, record }
+    const common = { target, op, everyMs, client, clock, pace, record }
     held.push(probeApi({ ...common, counts, onProbe, isDue }, signal))
   }
 
   probe(ENDPOINT.name, clientOf(ENDPOINT.address), 'write', LIMITS.writeEveryMs)
   for (const { name, address } of controlPlanes) {
     const client = clientOf(address)
-    probe(name, client, 'readyz', LIMITS.readyzEveryMs)
+    probe(
+      name,
+      anonymousFirst(clientOf(address, 'anonymous'), client),
+      'readyz',
+      LIMITS.readyzEveryMs,
+    )
     probe(name, client, 'read', LIMITS.readEveryMs)
     probe(name, client, 'write', LIMITS.readEveryMs)
   }
@@ -115,12 +124,12 @@ function observeApi(
 }
 
 function observeEtcd(options: SessionOptions, { memory }: Kept, signal: AbortSignal): Holding[] {
-  const { booted, topology, clock, record } = options
+  const { booted, topology, clock, pace, record } = options
   const { cluster, credentials } = booted
   return recordEtcd(
     {
       members: etcdNodes(topology).flatMap(({ name }) => cluster.nodes.get(name) ?? []),
-      ...{ ca: credentials.etcdCa, client: credentials.etcdClient, clock, record },
+      ...{ ca: credentials.etcdCa, client: credentials.etcdClient, clock, pace, record },
       // A member that was set up as in Kubernetes' documentation does not listen on the loopback address.
       hostOf: ({ address }) => (booted.learnerBuilds ? address : '127.0.0.1'),
       counts: (member, hasAnswered) => memory.counts(`etcd/${member}`, hasAnswered),

@@ -10,6 +10,8 @@ import { paths } from './paths.ts'
 import { allPids, calledAs, pidOnNode, userNamespace } from './proc.ts'
 
 const SCAN_MS = 250
+/** While the lab is at rest, only one of this many scans is made. */
+const SCANS_AT_REST = 4
 /**
  * Names of the components that the scan reports. haproxy and keepalived are missing, because each of their workers
  * would count as a component of its own.
@@ -55,7 +57,10 @@ export function scanProcesses(
    * started them.
    */
   const young = new Set<number>()
+  let scans = 0
   const timer = setInterval(() => {
+    scans += 1
+    if (io.isAtRest?.() && scans % SCANS_AT_REST !== 0) return
     const running = [...nodes.values()].filter(({ power }) => power === 'on')
     // Do nothing in a paused lab: nothing starts or ends there, and the scan must cost nothing.
     if (running.length === 0) return

@@ -5,6 +5,8 @@ import type { Sample } from '../temporal.ts'
 export interface ApiStretch extends Sample {
   /** Why the probe failed, in one word; null if it succeeded. */
   readonly reason: string | null
+  /** Set if the last probe of the period was sent at the slow rate of a lab at rest. */
+  readonly slow?: true
   readonly evidence: readonly number[]
 }
 
@@ -59,7 +61,7 @@ export function createProbeIndex(): ProbeIndex {
     appendApi(line) {
       targets.add(line.target)
       const key = `${line.target}/${line.op}`
-      api.set(key, extend(api.get(key) ?? [], apiStretch(line), sameAnswer))
+      api.set(key, extendApi(api.get(key) ?? [], apiStretch(line)))
     },
     appendEtcd(line) {
       const told = etcd.get(line.member) ?? []
@@ -67,7 +69,7 @@ export function createProbeIndex(): ProbeIndex {
     },
     api(target, op, held) {
       const told = api.get(`${target}/${op}`) ?? []
-      return held ? extend([...told], apiStretch(held), sameAnswer) : told
+      return held ? extendApi([...told], apiStretch(held)) : told
     },
     etcd(member, held) {
       const told = etcd.get(member) ?? []
@@ -85,8 +87,23 @@ function apiStretch(line: ApiLine): ApiStretch {
     from: line.sinceMs,
     to: Math.max(line.sinceMs, line.untilMs ?? line.ms),
     count: line.count,
+    ...(line.slow && { slow: true }),
     evidence: linesOf(line),
   }
+}
+
+/** Time between two writes through the endpoint at the full rate, in ms. */
+const FULL_RATE_MS = 250
+
+/**
+ * Adds `next` to the periods of a probe. Outages are measured from the last success. If that was at the slow rate, it
+ * counts until a probe at the full rate would have been sent, so that the rest does not make the outage longer.
+ */
+function extendApi(list: ApiStretch[], next: ApiStretch): ApiStretch[] {
+  const last = list.at(-1)
+  if (last?.slow && last.ok && !next.ok && next.from - last.to <= HOLE_MS)
+    list[list.length - 1] = { ...last, to: Math.max(last.to, next.from - FULL_RATE_MS) }
+  return extend(list, next, sameAnswer)
 }
 
 function etcdStretch(line: EtcdLine): EtcdStretch {

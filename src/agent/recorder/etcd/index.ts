@@ -8,10 +8,10 @@ import type { Held } from '../../../grading/index.ts'
 import type { EtcdObservation, Observation } from '../../../wire/evidence.ts'
 import type { LabClock } from '../../clock.ts'
 import { LIMITS } from '../../limits.ts'
+import type { Pace } from '../../pace/pace.ts'
 import { type EtcdAccess, etcdGateway, hexId } from './gateway.ts'
 import { compactionSeen } from './compaction.ts'
 import { memberListRecorder } from './members.ts'
-import { every } from '../every.ts'
 import { type Sum, summary } from '../summary.ts'
 
 export interface EtcdRecorderOptions extends EtcdAccess {
@@ -19,6 +19,7 @@ export interface EtcdRecorderOptions extends EtcdAccess {
   /** Whether the result of a probe of this member is evidence. */
   readonly counts: (member: string, hasAnswered: boolean) => boolean
   readonly clock: LabClock
+  readonly pace: Pace
   readonly record: (observation: Observation) => void
 }
 
@@ -74,7 +75,7 @@ export function recordEtcd(
     const ask = etcdGateway(node, options)
     const turns = turnsOf()
     const compacted = compactionSeen(ask)
-    every(
+    options.pace.every(
       LIMITS.etcdEveryMs,
       async () => {
         const asked = clock.now()
