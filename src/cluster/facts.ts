@@ -123,10 +123,3 @@ export const CA_DAYS = 3650
  * afterwards.
  */
 export const BACKDATE_MINUTES = 5
-
-/**
- * Settings of the API servers' garbage collector, which make it run less often but limit the memory. Compared with
- * GOGC=50, a control plane starts an eighth faster, and each server uses 60 MB more until there is enough garbage to
- * collect.
- */
-export const API_SERVER_GC = { GOGC: '300', GOMEMLIMIT: '200MiB' } as const

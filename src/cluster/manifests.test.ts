@@ -143,14 +143,6 @@ test('a timer that differs from the default is set by a flag, and explained at t
   )
 })
 
-test('the API server manifest explains why GOGC is set', () => {
-  expect(manifest('kube-apiserver')).toMatch(/^# GOGC/)
-  expect(parse(manifest('kube-apiserver')).spec.containers[0].env).toEqual([
-    { name: 'GOGC', value: '300' },
-    { name: 'GOMEMLIMIT', value: '200MiB' },
-  ])
-})
-
 test('the controller manager manifest explains its higher request burst', () => {
   const text = manifest('kube-controller-manager')
   expect(text).toMatch(/^# --kube-api-burst/m)

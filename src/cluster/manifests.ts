@@ -4,7 +4,7 @@
  */
 import type { LabTimers, NodeSummary, Topology } from '../wire/lab.ts'
 import { etcdCommand } from './etcd.ts'
-import { API_SERVER_GC, DEFAULT_TIMERS, ETCD_DATA, PKI, PORTS } from './facts.ts'
+import { DEFAULT_TIMERS, ETCD_DATA, PKI, PORTS } from './facts.ts'
 import {
   apiServerCommand,
   controllerManagerCommand,
@@ -41,8 +41,6 @@ function departuresOf(name: StaticPodName, timers: LabTimers): string[] {
   const leads = name === 'kube-controller-manager' || name === 'kube-scheduler'
   const watches = name === 'kube-controller-manager'
   return [
-    name === 'kube-apiserver' &&
-      'GOGC and GOMEMLIMIT, which kubeadm does not set, give a faster start and save memory on a laptop.',
     leads && timer('leader-elect-lease-duration', 'leaseDurationSeconds', timers),
     leads && timer('leader-elect-renew-deadline', 'renewDeadlineSeconds', timers),
     leads && timer('leader-elect-retry-period', 'retryPeriodSeconds', timers),
@@ -97,7 +95,6 @@ function podOf(
       return pod(name, {
         image,
         command: apiServerCommand(node, topology),
-        env: Object.entries(API_SERVER_GC).map(([key, value]) => ({ name: key, value })),
         requests: { cpu: '250m' },
         probes: {
           host: node.address,
@@ -152,7 +149,6 @@ function podOf(
 interface Container {
   readonly image: string
   readonly command: readonly string[]
-  readonly env?: readonly { readonly name: string; readonly value: string }[]
   readonly requests: Readonly<Record<string, string>>
   readonly probes: Probes
   readonly mounts: readonly Mount[]
@@ -211,7 +207,6 @@ function pod(name: StaticPodName, container: Container): object {
           image: container.image,
           imagePullPolicy: 'IfNotPresent',
           command: container.command,
-          ...(container.env && { env: container.env }),
           livenessProbe: probe(probes, probes.liveness, [10, 15, 8, 10]),
           ports: [{ containerPort: probes.port, name: PROBE_PORT, protocol: 'TCP' }],
           ...(probes.readiness && {

@@ -7,7 +7,6 @@ import type { LabTimers, Topology } from '../../wire/lab.ts'
 import type { Flags } from '../command-line.ts'
 import { etcdExtras, initialCluster } from '../etcd.ts'
 import {
-  API_SERVER_GC,
   CLUSTER_DOMAIN,
   CLUSTER_NAME,
   ENDPOINT,
@@ -29,7 +28,6 @@ export function clusterConfiguration(spec: ClusterSpec, addons: readonly Addon[]
     kind: 'ClusterConfiguration',
     apiServer: {
       certSANs: [ENDPOINT.address, ...balancers, 'localhost', '127.0.0.1'],
-      extraEnvs: named(API_SERVER_GC),
     },
     caCertificateValidityPeriod: '87600h0m0s',
     certificateValidityPeriod: '8760h0m0s',
@@ -80,10 +78,6 @@ function pinned(release: Release, imageTag: string): object {
 }
 
 function extraArgs(flags: Flags): object {
-  const args = named(flags)
+  const args = Object.entries(flags).flatMap(([name, value]) => (value ? [{ name, value }] : []))
   return args.length > 0 ? { extraArgs: args } : {}
-}
-
-function named(values: Flags): { name: string; value: string }[] {
-  return Object.entries(values).flatMap(([name, value]) => (value ? [{ name, value }] : []))
 }

@@ -37,6 +37,12 @@ export const CONTROL_PLANE = [
  */
 const FRUGAL = { GOGC: '50', GOMAXPROCS: '1' }
 
+/**
+ * Makes etcd and the control plane collect garbage when their heap has grown by 40 %, and not only when it has doubled.
+ * Unlike GOMEMLIMIT, this stays cheap if a learner fills the cluster with objects.
+ */
+const SMALL_HEAP = { GOGC: '40' }
+
 /** Programs of Knative Serving. Each of them has an image of its own. */
 const KNATIVE = ['activator', 'autoscaler', 'autoscaler-hpa', 'controller', 'webhook'] as const
 
@@ -94,7 +100,12 @@ export function knownImages(
 
 /** A program that its image has in /usr/local/bin, as the images of Kubernetes and etcd do. */
 function installedProgram(name: string, onNode: string = name): Program {
-  return { entrypoint: [onNode], args: [], aliases: [name, `/usr/local/bin/${name}`] }
+  return {
+    entrypoint: [onNode],
+    args: [],
+    env: SMALL_HEAP,
+    aliases: [name, `/usr/local/bin/${name}`],
+  }
 }
 
 /**
