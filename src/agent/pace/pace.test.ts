@@ -91,6 +91,16 @@ test('every caller that wakes the lab waits for the answers of the first probes'
   expect(acted).toHaveBeenCalledTimes(2)
 })
 
+test('a probe that hangs does not block the caller that wakes the lab', async () => {
+  const { lab, pace, probesIn } = probedLab()
+  await probesIn(UNTIL_SLOW_MS + 700)
+  lab.answerMs = 3_600_000
+  const acted = vi.fn()
+  void pace.wake().then(acted)
+  await probesIn(LIMITS.probeTimeoutMs)
+  expect(acted).toHaveBeenCalled()
+})
+
 test('sends no probe while the last one is unanswered, and none after the end', async () => {
   const { lab, pace, over, probesIn } = probedLab()
   lab.answerMs = 10 * FULL_MS

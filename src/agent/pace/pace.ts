@@ -46,7 +46,11 @@ export function createPace(isBusy: () => boolean, over: AbortSignal): Pace {
     if (isSlow) {
       isSlow = false
       beats.forEach(schedule)
-      woken = runAll()
+      woken = new Promise((resolve) => {
+        // Work that hangs must not delay the learner's request for longer than a probe may take.
+        setTimeout(resolve, LIMITS.probeTimeoutMs)
+        void runAll().then(resolve)
+      })
     }
     return woken
   }
