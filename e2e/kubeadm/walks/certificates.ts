@@ -41,6 +41,7 @@ export const certificatesWalk: Walk = {
       command: 'sudo cp -i /etc/kubernetes/admin.conf $HOME/.kube/config',
       effect: ['kubectl --kubeconfig .kube/config auth whoami', /kubernetes-admin/],
     },
+    { page, on, command: 'sudo chown $(id -u):$(id -g) $HOME/.kube/config', prints: /^$/ },
     {
       page,
       on,
