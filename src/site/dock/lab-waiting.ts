@@ -1,8 +1,13 @@
 /** Shown instead of the lab while the reader waits for one: the place in the queue, and a way to stop waiting. */
 import { button, el, setText } from '../elements/dom.ts'
 import { stopWaiting } from '../lab-state/request-lab.ts'
-import { labState, subscribe } from '../lab-state/store.ts'
+import { type LabState, labState, subscribe } from '../lab-state/store.ts'
 import { otherRun } from './other-run.ts'
+
+/** A screen reader says only what changes in a status, so the status is empty for this long after it has appeared. */
+const ANNOUNCE_AFTER_MS = 100
+
+const awaitedLab = ({ run, lab }: LabState): string => run?.lab ?? lab ?? ''
 
 class LabWaiting extends HTMLElement {
   #abort: AbortController | undefined
@@ -14,27 +19,36 @@ class LabWaiting extends HTMLElement {
 
   connectedCallback() {
     this.#abort = new AbortController()
-    const stop = button('Stop waiting', 'btn', () => stopWaiting(labState().lab ?? ''))
+    const stop = button('Stop waiting', 'btn', () => stopWaiting(awaitedLab(labState())))
+    const [title, note] = labState().run
+      ? ['Waiting to resume your lab', 'Your lab is as you left it, and continues by itself.']
+      : ['Waiting for a lab', 'The lab starts by itself.']
     this.replaceChildren(
       el(
         'div',
         { class: 'notice start' },
-        el('h2', {}, 'Waiting for a lab'),
+        el('h2', {}, title),
         ...[this.#place, this.#hint, stop],
-        el('p', { class: 'start-note' }, 'The lab starts by itself. Keep this page open.'),
+        el('p', { class: 'start-note' }, `${note} Keep this page open.`),
         this.#others,
       ),
     )
-    subscribe(({ queued, lab, otherRuns }) => {
-      const place = queued[lab ?? '']
-      if (!place) return
-      setText(this.#place, place.message)
-      setText(this.#hint, place.hint ?? '')
-      const names = otherRuns.map(({ name }) => name).join(' ')
-      if (names === this.#listed) return
-      this.#listed = names
-      this.#others.replaceChildren(...otherRuns.map(otherRun))
-    }, this.#abort.signal)
+    const { signal } = this.#abort
+    setTimeout(() => {
+      if (!signal.aborted) subscribe((state) => this.#render(state), signal)
+    }, ANNOUNCE_AFTER_MS)
+  }
+
+  #render(state: LabState) {
+    const { queued, otherRuns } = state
+    const place = queued[awaitedLab(state)]
+    if (!place) return
+    setText(this.#place, place.message)
+    setText(this.#hint, place.hint ?? '')
+    const names = otherRuns.map(({ name }) => name).join(' ')
+    if (names === this.#listed) return
+    this.#listed = names
+    this.#others.replaceChildren(...otherRuns.map(otherRun))
   }
 
   disconnectedCallback() {

@@ -217,9 +217,9 @@ export async function endLab(name = labState().run?.name) {
  */
 async function wake(awayMs: number) {
   update({ woken: awayMs })
-  const error = await tried(() => post(`${ownRunPath()}/resume`))
+  const error = await tried(() => askRun('resume'))
   // The code `not-paused` means that another page has already resumed the lab.
-  if (error && error.code !== 'not-paused') update({ error })
+  if (error && error.code !== 'not-paused') update({ error, woken: null })
 }
 
 export const resetLab = () => onRun('reset')
@@ -287,7 +287,14 @@ export function ownRunPath(): string {
 }
 
 async function onRun(action: 'pause' | 'resume' | 'reset') {
-  await attempt(() => post(`${ownRunPath()}/${action}`))
+  await attempt(() => askRun(action))
+}
+
+/** On a full machine, a paused lab waits in the queue before it continues. */
+async function askRun(action: 'pause' | 'resume' | 'reset') {
+  const path = `${ownRunPath()}/${action}`
+  const lab = labState().run?.lab ?? ''
+  if ((await requestLab({ lab }, () => post(path))) === null) update({ woken: null })
 }
 
 /**

@@ -19,8 +19,14 @@ const UNINSTALLED: ReadonlySet<string> = new Set(['programs-coming', 'install-fa
 /** The labs for which this page waits. Aborting the signal stops the waiting. */
 const waits = new Map<string, AbortController>()
 
-/** Resolves with the run, or with null if the reader has stopped waiting. */
-export async function requestLab(request: StartRequest): Promise<RunSummary | null> {
+/**
+ * Resolves with the run, or with null if the reader has stopped waiting. `send` replaces the request for a new lab,
+ * because a paused lab waits in the same queue.
+ */
+export async function requestLab(
+  request: StartRequest,
+  send = () => post<RunSummary>('/runs', request),
+): Promise<RunSummary | null> {
   const { lab } = request
   const stop = new AbortController()
   waits.get(lab)?.abort()
@@ -30,7 +36,7 @@ export async function requestLab(request: StartRequest): Promise<RunSummary | nu
   try {
     for (;;) {
       try {
-        return await post<RunSummary>('/runs', request)
+        return await send()
       } catch (error) {
         if (isStopped()) return null
         if (!isHalabError(error)) throw error

@@ -157,9 +157,9 @@ export function isStarting({ starting, lab, run }: LabState): boolean {
   return run === null && starting !== null && starting === lab
 }
 
-/** True if the reader waits for the page's lab because the machine is full. */
+/** True if the reader waits for the page's lab, a new or a paused one, because the machine is full. */
 export function isQueued({ queued, lab, run }: LabState): boolean {
-  return run === null && lab !== null && lab in queued
+  return (run === null || run.state === 'paused') && (run?.lab ?? lab ?? '') in queued
 }
 
 /** The installation for which the page's lab waits, if there is one. */
