@@ -76,7 +76,7 @@ test('a lab at rest is probed less often without a gap, and once more just befor
       line.kind === 'api' && line.target === 'cp-3' && line.op === 'readyz' ? [line] : [],
     )
   const slow = await eventually('probes at the slow rate', async () =>
-    (await readyz()).find(({ count, sinceMs, ms }) => count > 1 && ms - sinceMs > 1000 * count),
+    (await readyz()).find((line) => line.slow && line.ok),
   )
   const target = 'cp-3/kube-apiserver'
   await agent.post('/v1/faults', { fault: 'freeze', target })
