@@ -1,5 +1,8 @@
 import { defineConfig } from 'vitest/config'
 
+// Tests choose their own number of labs, whatever the machine. The workers of all projects inherit this.
+process.env['HALAB_MAX_LABS'] = '0'
+
 const everywhere = ['src', 'labs', 'graders', 'e2e/support']
 const kubeadmManual = 'e2e/kubeadm/manual.test.ts'
 const tests = [...everywhere.map((folder) => `${folder}/**/*.test.ts`), kubeadmManual]

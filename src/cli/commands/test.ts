@@ -105,8 +105,6 @@ async function environment(folder: string): Promise<NodeJS.ProcessEnv> {
     PATH: [dirname(process.execPath), process.env.PATH].join(delimiter),
     HALAB_STATE: state,
     HALAB_RUNTIME: runtime,
-    // Tests choose their own number of labs, whatever the machine.
-    HALAB_MAX_LABS: '0',
     // This folder is deleted at the end, with everything that an interrupted runner leaves behind. A lab ends when its
     // folder is deleted.
     TMPDIR: folder,
