@@ -71,7 +71,7 @@ test('a paused lab waits for room on a full machine, and the page says how many 
   await resume.click()
 
   const waiting = page.locator('lab-waiting')
-  await expect(waiting.getByRole('heading')).toHaveText('Waiting to resume your lab')
+  await expect(waiting.getByRole('heading')).toHaveText('Waiting for room for your lab')
   await expect(waiting.getByRole('status')).toHaveText(/number 2 .* none of them is idle/)
   error = full(1, 2)
   await expect(waiting.getByRole('status')).toHaveText(/number 1 .* 2 of them are idle/)

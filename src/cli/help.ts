@@ -23,7 +23,7 @@ continues a paused lab.`
 
 export const MAX_LABS_HELP = `
 HALAB_MAX_LABS: how many labs may run at once; 0 means no limit. By default, a lab is refused with
-no-cpu if the labs would take more than 80 % of the cores. Paused labs do not count.`
+the error no-cpu if the labs would take more than 80 % of the cores. Paused labs do not count.`
 
 export const POOL_HELP = `
 --pool: the server boots the lab that you will probably start next, and pauses it. The paused lab

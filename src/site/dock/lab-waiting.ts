@@ -21,7 +21,7 @@ class LabWaiting extends HTMLElement {
     this.#abort = new AbortController()
     const stop = button('Stop waiting', 'btn', () => stopWaiting(awaitedLab(labState())))
     const [title, note] = labState().run
-      ? ['Waiting to resume your lab', 'Your lab is as you left it, and continues by itself.']
+      ? ['Waiting for room for your lab', 'Your lab stays paused until it is your turn.']
       : ['Waiting for a lab', 'The lab starts by itself.']
     this.replaceChildren(
       el(
