@@ -19,7 +19,12 @@ export function createBootTimes(now: () => number = Date.now): BootTimes {
   const times = new Map<string, readonly number[]>()
   let lastMs: number = LAB_LIMITS.bootMs
   let booting: readonly RunSummary[] = []
-  const bootMs = (lab: string) => median(times.get(lab) ?? []) ?? lastMs
+  const ageMs = ({ startedAt }: RunSummary) => now() - Date.parse(startedAt)
+  /** If a start is taking longer than the last ones, the next one will, too. */
+  const bootMs = (lab: string) => {
+    const underWay = booting.filter((run) => run.lab === lab && followed.has(run.name))
+    return Math.max(median(times.get(lab) ?? []) ?? lastMs, ...underWay.map(ageMs))
+  }
 
   return {
     follow(run) {
@@ -37,9 +42,7 @@ export function createBootTimes(now: () => number = Date.now): BootTimes {
       }
     },
     waitMs(labs, bootsAtOnce) {
-      const leftMs = booting.map(({ lab, startedAt }) =>
-        Math.max(0, bootMs(lab) - (now() - Date.parse(startedAt))),
-      )
+      const leftMs = booting.map((run) => Math.max(0, bootMs(run.lab) - ageMs(run)))
       // When each of the boots that can run side by side is over. The next lab follows the one that is over first.
       const overMs = [...leftMs, ...Array<number>(bootsAtOnce).fill(0)].slice(0, bootsAtOnce)
       let readyMs = Math.max(...overMs)

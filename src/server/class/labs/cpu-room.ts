@@ -22,6 +22,7 @@ export interface CpuRoom {
 export function createCpuRoom(cpu: MachineCpu | undefined): CpuRoom {
   const reserved = new Map<string, { readonly run: RunSummary; readonly atMs: number }>()
   let seen: readonly RunSummary[] = []
+  let listedMs = -Infinity
   const inUse = () => [
     ...seen.filter(({ name }) => !reserved.has(name)),
     ...[...reserved.values()].map(({ run }) => run),
@@ -44,8 +45,11 @@ export function createCpuRoom(cpu: MachineCpu | undefined): CpuRoom {
       seen = all.filter((run) => takesCpu(run) && !isKept(run))
       for (const [name, { atMs }] of reserved) {
         const isLate = performance.now() - atMs > LAB_LIMITS.reservedMs
-        if (isLate || seen.some((run) => run.name === name)) reserved.delete(name)
+        // A list that was begun before the reservation may lack a lab that has just been launched.
+        const hasEnded = atMs <= listedMs && !all.some((run) => run.name === name)
+        if (isLate || hasEnded || seen.some((run) => run.name === name)) reserved.delete(name)
       }
+      listedMs = performance.now()
       await cpu?.see(all)
     },
   }

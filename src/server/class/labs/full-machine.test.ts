@@ -77,6 +77,12 @@ test('the estimate follows the starts that were measured, also of labs that a le
   expect(answers[4]).toBe(`${place(3)} It will be ready in about 4 minutes.`)
 })
 
+test('the estimate grows while a start takes longer than expected', async () => {
+  const { wait } = crowd()
+  const answers = await wait(120_000, Infinity)
+  expect(answers[1]).toBe(`${place(1)} It will be ready in about 2 minutes.`)
+})
+
 test.each([
   ['heavy labs take the room of others', { labCores: 0.5 }, 3],
   ['light labs leave room for one more', { labCores: 0.05 }, 6],

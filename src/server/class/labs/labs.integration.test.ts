@@ -1,5 +1,6 @@
 /** Labs of a class through the server's API, as the pages of an instructor and of two learners use it. */
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import { machineCpu } from '../../../engines/cpu/index.ts'
 import { checkoutDir } from '../../../paths.ts'
 import type { ClassLabs } from '../../../wire/class-api.ts'
 import type { LabListing } from '../../../wire/server-api.ts'
@@ -74,4 +75,33 @@ test('an order for a lab that does not exist is refused', async () => {
   expect([refused.status, refused.json.error?.code]).toEqual([404, 'unknown-lab'])
   const negative = await fixture.api(owner, 'POST', '/api/class/labs', { lab: 'tour', count: -1 })
   expect(negative.json.error?.code).toBe('bad-input')
+})
+
+test('on a full machine, learners wait for new and for paused labs, and the owner gets only a first lab', async () => {
+  const small = fakeRuns()
+  small.isFast = true
+  const runs = { ...small.runs, cpu: machineCpu(2, 1, async () => new Map()) }
+  await using full = await startFixture({ runs, root: checkoutDir })
+  const opened = await openClass(full)
+  const [ann, ben] = [await opened.join({ name: 'Ann' }), await opened.join({ name: 'Ben' })]
+  const post = async (cookie: string, path: string, body?: object) => {
+    const { status, json } = await full.api(cookie, 'POST', path, body)
+    return json.error?.code ?? status
+  }
+  const start = (cookie: string) => post(cookie, '/api/runs', { lab: 'tour' })
+  expect([await start(ann.cookie), await start(ben.cookie)]).toEqual([202, 'lab-queued'])
+  expect([await start(opened.owner), await start(opened.owner)]).toEqual([202, 'no-cpu'])
+
+  // The server has seen all labs when it says that there are two.
+  await soon(async () => {
+    const { json } = await full.api(ben.cookie, 'POST', '/api/runs', { lab: 'tour' })
+    expect(json.error?.message).toContain('2 labs')
+  })
+  await post(ann.cookie, '/api/runs/tour-1/pause')
+  await runs.end('tour-2')
+  await soon(async () => expect(await start(ben.cookie)).toBe(202))
+  for (const action of ['resume', 'reset'])
+    expect(await post(ann.cookie, `/api/runs/tour-1/${action}`)).toBe('lab-queued')
+  await runs.end('tour-3')
+  await soon(async () => expect(await post(ann.cookie, '/api/runs/tour-1/resume')).toBe(200))
 })

@@ -37,5 +37,5 @@ function fullWords({ labs, idle }: Full): string {
 function advice({ lacks, idle, own }: Full): string {
   if (own.length > 0) return `It helps if you end ${own.join(' and ')}. Your results are kept.`
   const when = `You move up when a learner ${lacks === 'cpu' ? 'ends or pauses' : 'ends'} a lab.`
-  return idle > 0 ? `${when} Your instructor can ask those who are not using theirs.` : when
+  return idle > 0 ? `${when} Your instructor can see whose labs are idle.` : when
 }
