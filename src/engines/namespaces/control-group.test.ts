@@ -2,7 +2,7 @@ import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promis
 import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { createGroup, createMemoryGroup } from './control-group.ts'
+import { createGroup, createMemoryGroup, mayCreateMemoryGroup } from './control-group.ts'
 
 let root: string
 beforeEach(async () => {
@@ -63,4 +63,15 @@ test('a new group that cannot give memory back is removed', async () => {
   await writeFile(join(root, 'cgroup.controllers'), 'cpu')
   expect(await createMemoryGroup('/run/halab/a', { root, own: '0::/\n' })).toBeUndefined()
   expect(await readdir(root)).toEqual(['cgroup.controllers'])
+})
+
+test('a group for memory needs a parent that has the controller and no processes', async () => {
+  const place = { root, own: '0::/halab.scope\n' }
+  for (const file of ['cgroup.controllers', 'cgroup.type', 'cgroup.procs'])
+    await writeFile(join(root, file), '')
+  expect(await mayCreateMemoryGroup(place)).toBe(false)
+  await writeFile(join(root, 'memory.reclaim'), '')
+  expect(await mayCreateMemoryGroup(place)).toBe(true)
+  await writeFile(join(root, 'cgroup.procs'), '1\n')
+  expect(await mayCreateMemoryGroup(place)).toBe(false)
 })

@@ -1,11 +1,11 @@
 /**
- * Control groups for labs. In a class, the kernel shares the processors equally between groups, whatever runs in them,
+ * Control groups for the labs of a class. The kernel shares the processors equally between groups, whatever runs in them,
  * and version 2 limits their memory. Where this user may not create groups, labs are only separated by the kernel's
  * shares for sessions. On a machine with swap, a group also lets a paused lab give its memory back.
  */
 import { createHash } from 'node:crypto'
-import { existsSync } from 'node:fs'
-import { mkdir, readFile, rmdir, writeFile } from 'node:fs/promises'
+import { constants, existsSync } from 'node:fs'
+import { access, mkdir, readFile, rmdir, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 
 interface Place {
@@ -35,7 +35,11 @@ export async function createGroup(
   if (parent === undefined) return undefined
   const group = join(parent, nameOf(runFolder))
   try {
-    await passOn(parent, ['cpu', 'memory'])
+    // Version 2 has these controllers in a group only if its parent passes them on.
+    const passed = join(parent, 'cgroup.subtree_control')
+    if (existsSync(passed))
+      for (const controller of ['+cpu', '+memory'])
+        await writeFile(passed, controller).catch(() => undefined)
     await mkdir(group)
     for (const limit of [join(group, 'memory.max'), join(group, 'memory.swap.max')])
       if (memoryBytes !== null && existsSync(limit)) await writeFile(limit, String(memoryBytes))
@@ -59,15 +63,29 @@ export async function createMemoryGroup(
   const parent = memoryParentIn(root, own)
   if (parent === undefined) return undefined
   const group = join(parent, nameOf(runFolder))
-  await passOn(parent, ['memory'])
   const isNew = await mkdir(group).then(
     () => true,
     () => false,
   )
-  const file = join(group, isUnified(root) ? 'memory.reclaim' : 'memory.force_empty')
+  const file = join(group, reclaimFile(root))
   if (existsSync(file)) return file
   if (isNew) await rmdir(group).catch(() => undefined)
   return undefined
+}
+
+/** Whether `createMemoryGroup` can be expected to work. This changes nothing. */
+export async function mayCreateMemoryGroup(place?: Place): Promise<boolean> {
+  const { root, own } = place ?? (await placeHere())
+  const parent = memoryParentIn(root, own)
+  if (parent === undefined || !existsSync(join(parent, reclaimFile(root)))) return false
+  try {
+    await access(parent, constants.W_OK)
+    // In version 2, a group with processes cannot pass controllers on. The exception is the root, which has no type.
+    if (!existsSync(join(parent, 'cgroup.type'))) return true
+    return (await readFile(join(parent, 'cgroup.procs'), 'utf8')) === ''
+  } catch {
+    return false
+  }
 }
 
 /** Removes the groups of an ended lab, if `enter.sh` was killed before it could do this. */
@@ -77,13 +95,7 @@ export async function removeGroup(runFolder: string): Promise<void> {
     if (parent !== undefined) await rmdir(join(parent, nameOf(runFolder))).catch(() => undefined)
 }
 
-/** Version 2 has a controller in a group only if its parent passes it on. */
-async function passOn(parent: string, controllers: readonly string[]): Promise<void> {
-  const passed = join(parent, 'cgroup.subtree_control')
-  if (!existsSync(passed)) return
-  for (const name of controllers) await writeFile(passed, `+${name}`).catch(() => undefined)
-}
-
+const reclaimFile = (root: string) => (isUnified(root) ? 'memory.reclaim' : 'memory.force_empty')
 const isUnified = (root: string) => existsSync(join(root, 'cgroup.controllers'))
 
 /** Returns the folder for the groups of labs: version 2 if this machine uses it for the processors, otherwise version 1. */

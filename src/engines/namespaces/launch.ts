@@ -47,7 +47,7 @@ export async function launchInNamespaces(folders: LaunchFolders): Promise<number
   const user = await userOf(folders)
   const limits = folders.inClass ? LAB_LIMITS.inClass : LAB_LIMITS.alone
   const group = folders.inClass ? await createGroup(folders.run, limits.memoryBytes) : undefined
-  const maySwap = folders.hasLearner && meminfo().swap > 0
+  const maySwap = folders.inClass && meminfo().swap > 0
   const reclaim = maySwap ? await createMemoryGroup(folders.run) : undefined
   const log = openSync(join(folders.archive, 'agent.log'), 'a', 0o600)
   try {

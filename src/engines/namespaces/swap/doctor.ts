@@ -1,11 +1,11 @@
-/** The check `swap` of `halab doctor`: whether paused labs give their memory back. It never fails, because labs work without. */
+/** The check `swap` of `halab doctor`: whether the paused labs of a class give their memory back. It never fails, because labs work without. */
 import type { Check } from '../../../toolchain/index.ts'
-import { createMemoryGroup, removeGroup } from '../control-group.ts'
+import { mayCreateMemoryGroup } from '../control-group.ts'
 import { SWAP_LIMITS } from './limits.ts'
 import { meminfo, type Meminfo } from './meminfo.ts'
 
 export async function diagnoseSwap(): Promise<readonly Check[]> {
-  return process.platform === 'linux' ? [await swapCheck(meminfo(), canCreateGroup)] : []
+  return process.platform === 'linux' ? [await swapCheck(meminfo(), mayCreateMemoryGroup)] : []
 }
 
 export async function swapCheck(
@@ -19,7 +19,7 @@ export async function swapCheck(
       `Paused labs keep their memory, because ${swap === 0 ? 'this machine has no swap' : `only ${free}`}`,
       `For a class, add compressed swap in memory (zram): ${zramCommand(total)}   (it lasts until the next reboot)`,
     )
-  if (await hasGroups()) return note(`Paused labs give their memory back; ${free}`, null)
+  if (await hasGroups()) return note(`Paused labs of a class give their memory back; ${free}`, null)
   return note(
     `${free}, but paused labs move there only when memory is short, because halab cannot create a control group for their memory`,
     'For a class, run halab as root, or with: systemd-run --user --scope halab serve   (version 2 of control groups needs Linux 5.19 or newer for this)',
@@ -30,11 +30,4 @@ export async function swapCheck(
 function zramCommand(memoryBytes: number): string {
   const size = `${Math.ceil(memoryBytes / 2 ** 30)}G`
   return `sudo sh -c 'modprobe zram; d=$(zramctl --find --size ${size}) && mkswap $d && swapon --priority 100 $d'`
-}
-
-async function canCreateGroup(): Promise<boolean> {
-  const name = `doctor-${process.pid}`
-  const file = await createMemoryGroup(name)
-  await removeGroup(name)
-  return file !== undefined
 }

@@ -41,6 +41,7 @@ export function createSwap(over: AbortSignal, machine: SwapMachine = thisMachine
       // Look even if nothing was paged out here, because a machine that is short of memory does that by itself.
       const { available, swap, freeSwap } = machine.meminfo()
       if (freeSwap === swap) return
+      const began = performance.now()
       const processes = machine.swapped().filter(({ regions }) => regions.length > 0)
       requireMemory(
         processes.flatMap(({ regions }) => regions),
@@ -51,6 +52,8 @@ export function createSwap(over: AbortSignal, machine: SwapMachine = thisMachine
       await Promise.all(
         processes.map(({ pid, regions }) => readRegions(pid, regions, scratch, signal)),
       )
+      const tookMs = Math.round(performance.now() - began)
+      console.error(`${processes.length} processes came back from swap in ${tookMs} ms`)
     },
   }
 }
