@@ -1,5 +1,5 @@
 import { readdir, readFile } from 'node:fs/promises'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, onTestFailed, test } from 'vitest'
 import { apiServerReady, createHistory, during } from '../grading/index.ts'
 import { agentClient } from '../wire/agent-client.ts'
 import type { Evidence } from '../wire/evidence.ts'
@@ -75,15 +75,19 @@ test('a lab at rest is probed less often without a gap, and once more just befor
     (await lines()).flatMap((line) =>
       line.kind === 'api' && line.target === 'cp-3' && line.op === 'readyz' ? [line] : [],
     )
-  const slow = await eventually('probes at the slow rate', async () =>
-    (await readyz()).find((line) => line.slow && line.ok),
+  const slow = await eventually(
+    'probes at the slow rate',
+    async () => (await readyz()).find((line) => line.slow && line.ok),
+    180_000,
   )
   const target = 'cp-3/kube-apiserver'
+  const thaw = () => agent.post('/v1/faults', { fault: 'thaw', target })
+  onTestFailed(async () => void (await thaw().catch(() => undefined)))
   await agent.post('/v1/faults', { fault: 'freeze', target })
   const failed = await eventually('a failed probe', async () =>
     (await readyz()).find(({ n, ok }) => n > slow.n && !ok),
   )
-  await agent.post('/v1/faults', { fault: 'thaw', target })
+  await thaw()
   await eventually('the recovery', async () => (await readyz()).at(-1)?.ok || undefined)
 
   // The next slow probe was not due yet, so only the fault can have caused this one.
@@ -93,7 +97,7 @@ test('a lab at rest is probed less often without a gap, and once more just befor
   for (const line of await lines()) history.append(line)
   const { holding, gaps } = apiServerReady(history, 'cp-3')
   expect(during(holding, { from: slow.sinceMs, to: failed.sinceMs }, gaps).seen).toBe('yes')
-})
+}, 300_000)
 
 test('the learner is uid 1000 without capabilities, cannot reach the host, and is root only on nodes', async () => {
   expect(await halab.on(LAB, 'workstation', 'id', '-u')).toBe('1000\n')

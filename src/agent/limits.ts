@@ -30,6 +30,8 @@ export const LIMITS = {
   slowAfterMs: 20_000,
   /** Equal results are combined into one line of evidence, which covers at most this much time. */
   summaryMs: 5000,
+  /** The same at rest. Lines then come every 6 s: the timeline and replays expect the next one within 7 s. */
+  slowSummaryMs: 3000,
   /** Renewals of one Lease are recorded at most this often. */
   renewalEveryMs: 1000,
   /**

@@ -44,7 +44,7 @@ export interface ApiProbeOptions {
  */
 export function probeApi(options: ApiProbeOptions, signal: AbortSignal): () => Held | undefined {
   const { target, op, client, clock, pace, record, counts } = options
-  const sums = summary<Probe>(LIMITS.summaryMs)
+  const sums = summary<Probe>(() => (pace.isSlow ? LIMITS.slowSummaryMs : LIMITS.summaryMs))
   const lineOf = ({ value, count, sinceMs, untilMs }: Sum<Probe>): Held => ({
     ...{ kind: 'api', target, op, ...value, count },
     sinceMs: Math.round(sinceMs),

@@ -39,3 +39,11 @@ test('every result is counted once and in order, and none waits longer than the 
     }),
   )
 })
+
+test('a limit that changes applies to the summary that has already begun', () => {
+  let maxMs = 5000
+  const sums = summary<string>(() => maxMs)
+  for (const ms of [0, 1000, 3000]) sums.push('ok', 'ok', ms, ms)
+  maxMs = 3000
+  expect(sums.push('ok', 'ok', 5000, 5000)).toMatchObject([{ count: 3, sinceMs: 1000 }])
+})

@@ -23,9 +23,12 @@ export interface Summary<T> {
   readonly held: Sum<T> | undefined
 }
 
-/** Creates a summary of results. `join` combines two equal results into one; by default, the later one is kept. */
+/**
+ * Creates a summary of results, which is complete when it covers `maxMs`. `join` combines two equal results into one; by
+ * default, the later one is kept.
+ */
 export function summary<T>(
-  maxMs: number,
+  maxMs: number | (() => number),
   join: (before: T, next: T) => T = (_, next) => next,
 ): Summary<T> {
   let key: string | undefined
@@ -51,7 +54,8 @@ export function summary<T>(
         const { count, sinceMs } = held
         held = { ...one, value: join(held.value, value), count: count + 1, sinceMs }
       } else held = one
-      return askedMs - held.sinceMs >= maxMs ? flush() : []
+      const limitMs = typeof maxMs === 'number' ? maxMs : maxMs()
+      return askedMs - held.sinceMs >= limitMs ? flush() : []
     },
   }
 }

@@ -61,12 +61,12 @@ export function recordEtcd(
   options: EtcdRecorderOptions,
   signal: AbortSignal,
 ): (() => Held | undefined)[] {
-  const { clock, record } = options
+  const { clock, pace, record } = options
   /** Names of the members by id. An id is a hash, and each member reports only its own. */
   const names = new Map<string, string>()
   const list = memberListRecorder({ ...options, signal })
   return options.members.map((node) => {
-    const sums = summary<View>(LIMITS.summaryMs)
+    const sums = summary<View>(() => (pace.isSlow ? LIMITS.slowSummaryMs : LIMITS.summaryMs))
     const lineOf = ({ value, count, sinceMs, untilMs }: Sum<View>): Held => ({
       ...{ kind: 'etcd', member: node.name, ...value, count },
       sinceMs: Math.round(sinceMs),
@@ -75,7 +75,7 @@ export function recordEtcd(
     const ask = etcdGateway(node, options)
     const turns = turnsOf()
     const compacted = compactionSeen(ask)
-    options.pace.every(
+    pace.every(
       LIMITS.etcdEveryMs,
       async () => {
         const asked = clock.now()
