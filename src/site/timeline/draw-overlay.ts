@@ -11,7 +11,7 @@ export function drawMarks(
   bottom: number,
 ): void {
   const { timeline, view, theme } = scene
-  let free = -Infinity
+  const labels: Label[] = []
   for (const { ms, kind, words } of timeline.marks) {
     const x = xOf(ms, view, place)
     if (x < place.left - 1 || x > place.left + place.width + 6) continue
@@ -30,15 +30,34 @@ export function drawMarks(
       continue
     }
     context.fillRect(x - 0.75, AXIS_PX - 12, kind === 'fault' ? 1.6 : 1, bottom - AXIS_PX + 12)
-    context.font = `650 ${FONT}`
-    const label = kind === 'lab' ? `lab ${words}` : words
-    const room = context.measureText(label).width
-    const left = x + 5 + room > place.left + place.width
-    const at = left ? x - 5 - room : x + 5
-    if (at < free) continue
-    context.fillStyle = theme(kind === 'fault' ? 'badt' : 'mute')
-    context.fillText(label, at, AXIS_PX - 11)
-    free = at + room + 8
+    labels.push({ x, text: kind === 'lab' ? `lab ${words}` : words, isFault: kind === 'fault' })
+  }
+  drawLabels(context, labels, scene, place)
+}
+
+interface Label {
+  readonly x: number
+  readonly text: string
+  readonly isFault: boolean
+}
+
+/** Leaves out labels that would overlap. Faults come first, so that a red line never seems to have another mark's label. */
+function drawLabels(
+  context: CanvasRenderingContext2D,
+  labels: readonly Label[],
+  { theme }: Scene,
+  place: Place,
+): void {
+  context.font = `650 ${FONT}`
+  const taken: { from: number; to: number }[] = []
+  for (const { x, text, isFault } of labels.toSorted((a, b) => +b.isFault - +a.isFault)) {
+    const room = context.measureText(text).width
+    const from = x + 5 + room > place.left + place.width ? x - 5 - room : x + 5
+    const to = from + room + 8
+    if (taken.some((other) => from < other.to && other.from < to)) continue
+    context.fillStyle = theme(isFault ? 'badt' : 'mute')
+    context.fillText(text, from, AXIS_PX - 11)
+    taken.push({ from, to })
   }
 }
 
