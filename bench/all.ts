@@ -1,7 +1,7 @@
 /**
  * Runs all benchmarks, one after another, on a machine that should do nothing else: how fast labs start, Pods start
- * and stop, Knative elects leaders, evidence is found, the page draws, and a class is served. Includes real kubelets if a container
- * engine is running.
+ * and stop, Knative elects leaders, evidence is found, the page draws and a class is served, and how many labs the machine
+ * holds. `kind` runs only if a container engine is running; `density` starts one if necessary.
  *
  *   npm run bench [-- start workloads … --runs 5]      without names: all
  */
@@ -20,7 +20,9 @@ const ALL = [
   'timeline',
   'page',
   'class',
+  'queue',
   'kind',
+  'density',
 ]
 
 const { values, positionals } = parseArgs({
@@ -43,9 +45,10 @@ for (const name of positionals.length > 0 ? positionals : ALL) {
     continue
   }
   const script = fileURLToPath(new URL(`${name}.ts`, import.meta.url))
-  const [code] = (await once(
-    spawn(process.execPath, [script, ...runs], { stdio: 'inherit' }),
-    'exit',
-  )) as [number | null]
+  // `density` is a single long run.
+  const args = name === 'density' ? [script] : [script, ...runs]
+  const [code] = (await once(spawn(process.execPath, args, { stdio: 'inherit' }), 'exit')) as [
+    number | null,
+  ]
   if (code !== 0) process.exitCode = 1
 }

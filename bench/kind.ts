@@ -16,6 +16,7 @@ import { ownLabs } from './own-labs.ts'
 import { printTable } from './print-table.ts'
 import { cpuSeconds, processTree, pssBytes } from './process-tree.ts'
 import { median } from './quantile.ts'
+import { megabytes } from './units.ts'
 
 const exec = promisify(execFile)
 const LAB = 'failover-timing'
@@ -112,11 +113,7 @@ function report(samples: Record<Engine, readonly Sample[]>): void {
     [
       ['usable', ({ usableMs }) => usableMs, duration],
       ['ready', ({ readyMs }) => readyMs, duration],
-      [
-        'memory (PSS)',
-        ({ bytes }) => bytes / 2 ** 20,
-        (mebibytes) => `${Math.round(mebibytes)} MiB`,
-      ],
+      ['memory (PSS)', ({ bytes }) => bytes, megabytes],
       ['idle CPU', ({ idle }) => idle, (cores) => `${Math.round(cores * 100)} % of a core`],
       ['time without writes after a power loss', ({ failedMs }) => failedMs, duration],
     ]

@@ -3,21 +3,16 @@
  * from a key to its echo in a terminal, before and during this.
  */
 import { setTimeout as delay } from 'node:timers/promises'
-import WebSocket from 'ws'
 import { launchRun } from '../src/engines/launch.ts'
 import { poll } from '../src/polling.ts'
-import { connectTerminal } from '../src/terminal/node-client.ts'
-import type { TerminalSummary } from '../src/wire/agent-api.ts'
-import { agentSocketUrl, type AgentClient } from '../src/wire/agent-client.ts'
+import type { AgentClient } from '../src/wire/agent-client.ts'
 import type { RunSummary } from '../src/wire/lab.ts'
-import { TERMINAL_PROTOCOL } from '../src/wire/terminal.ts'
+import { echoes } from './learner.ts'
 import { ownLabs } from './own-labs.ts'
 import { printTable } from './print-table.ts'
 import { quantile } from './quantile.ts'
 
 const LAB = 'single-control-plane'
-const KEYS = 80
-const KEY_EVERY_MS = 100
 /**
  * How many busy processes the noisy lab starts, and how many mebibytes it writes. Both have an end, because this
  * machine may have other users.
@@ -66,34 +61,4 @@ async function start(name: string): Promise<AgentClient> {
 
 function row(name: string, times: readonly number[]): string[] {
   return [name, ...[0.5, 0.95].map((share) => `${quantile(times, share).toFixed(1)} ms`)]
-}
-
-/** Types single letters in a new terminal, and returns the time until each was echoed, in milliseconds. */
-async function echoes(lab: AgentClient): Promise<number[]> {
-  const { id } = await lab.post<TerminalSummary>('/v1/terminals', { node: 'workstation' })
-  const url = agentSocketUrl(lab.socketPath, `/v1/terminals/${encodeURIComponent(id)}`)
-  const headers = { 'x-halab-client': 'gate', 'x-halab-role': 'learner' }
-  const socket = new WebSocket(url, TERMINAL_PROTOCOL, { headers, perMessageDeflate: false })
-  let echoed = Promise.withResolvers<undefined>()
-  const terminal = connectTerminal(socket, {
-    size: { cols: 200, rows: 50 },
-    want: 'control',
-    write: async () => echoed.resolve(undefined),
-  })
-  const closed = terminal.exited.catch(() => undefined)
-  // Wait for the first prompt, and until nothing more is printed.
-  await echoed.promise
-  await delay(2000)
-  const times: number[] = []
-  for (let key = 0; key < KEYS; key += 1) {
-    echoed = Promise.withResolvers()
-    const typedAt = performance.now()
-    terminal.input(Buffer.from('x'))
-    await echoed.promise
-    times.push(performance.now() - typedAt)
-    await delay(KEY_EVERY_MS)
-  }
-  terminal.close()
-  await closed
-  return times
 }

@@ -1,16 +1,19 @@
 /** Runs `halab` for a benchmark, with its own state and sockets, and removes all labs of the benchmark at the end. */
-import { execFile } from 'node:child_process'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { promisify } from 'node:util'
+import { execa } from 'execa'
 import { checkoutDir } from '../src/paths.ts'
+import { agentClient, type AgentClient } from '../src/wire/agent-client.ts'
 
 export interface OwnLabs extends AsyncDisposable {
   readonly folder: string
   readonly env: NodeJS.ProcessEnv & { readonly HALAB_RUNTIME: string }
   /** Runs a command of halab. Resolves with the command's standard output. */
   halab(...args: readonly string[]): Promise<string>
+  /** The same, but `signal` interrupts the command. It then rejects as soon as the command has cleaned up. */
+  halabUntil(signal: AbortSignal, ...args: readonly string[]): Promise<string>
+  agent(name: string): AgentClient
 }
 
 /** Largest output of a command. It is enough for an hour of evidence. */
@@ -23,16 +26,26 @@ export async function ownLabs(): Promise<OwnLabs> {
     HALAB_RUNTIME: join(folder, 'run'),
     HALAB_STATE: join(folder, 'state'),
   }
-  const halab = async (...args: readonly string[]) => {
-    const how = { env, maxBuffer: BYTES_MAX }
-    return (await promisify(execFile)(join(checkoutDir, 'halab'), args, how)).stdout
-  }
+  const program = join(checkoutDir, 'halab')
+  const how = { env, maxBuffer: BYTES_MAX, stdin: 'ignore' } as const
+  // Ctrl+C does not reach these commands. It would stop a cleanup, or be a second signal, which ends halab at once.
+  const apart = {
+    ...how,
+    detached: true,
+    killSignal: 'SIGINT',
+    forceKillAfterDelay: false,
+  } as const
   return {
     folder,
     env,
-    halab,
+    halab: async (...args) => (await execa(program, args, how)).stdout,
+    async halabUntil(signal, ...args) {
+      signal.throwIfAborted()
+      return (await execa(program, args, { ...apart, cancelSignal: signal })).stdout
+    },
+    agent: (name) => agentClient(join(env.HALAB_RUNTIME, name, 'agent.sock')),
     async [Symbol.asyncDispose]() {
-      await halab('down', '--all').catch(() => undefined)
+      await execa(program, ['down', '--all'], apart).catch(() => undefined)
       await rm(folder, { recursive: true, force: true })
     },
   }

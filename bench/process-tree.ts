@@ -19,13 +19,16 @@ export async function processTree(marker: string): Promise<number[]> {
   return pids.filter(below)
 }
 
-/** Returns the user and system time of those processes that are still running, in seconds. */
+/**
+ * Returns the user and system time of those processes that are still running, in seconds. It includes the time of their
+ * children that have ended.
+ */
 export async function cpuSeconds(pids: readonly number[]): Promise<number> {
   const TICKS_PER_SECOND = 100
   const times = await Promise.all(
     pids.map(async (pid) => {
       const fields = afterName(await read(`/proc/${pid}/stat`))
-      return Number(fields[11] ?? 0) + Number(fields[12] ?? 0)
+      return fields.slice(11, 15).reduce((sum, ticks) => sum + Number(ticks), 0)
     }),
   )
   return times.reduce((sum, ticks) => sum + ticks, 0) / TICKS_PER_SECOND

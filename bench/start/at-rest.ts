@@ -1,0 +1,107 @@
+/** Measures the memory and CPU of a cluster in which nothing happens. */
+import { statfs } from 'node:fs/promises'
+import { basename } from 'node:path'
+import { paths } from '../../src/engines/namespaces/paths.ts'
+import { calledAs, trySignal } from '../../src/engines/namespaces/proc.ts'
+import { pause } from '../../src/polling.ts'
+import { watch } from '../learner.ts'
+import type { OwnLabs } from '../own-labs.ts'
+import { cpuSeconds, processTree, pssBytes } from '../process-tree.ts'
+import type { Kwokctl } from './kwokctl.ts'
+
+/** Time in which a cluster finishes its start, and a lab that no client watches slows its probes down. */
+const SETTLE_MS = 30_000
+/** Time in which a lab adjusts to a new client, or to a stopped program. */
+const ADJUST_MS = 2_000
+/** Length of each measurement. Nodes whose kubelet is stopped stay Ready for longer than this. */
+const MEASURE_MS = 30_000
+
+const AGENT = 'halab-agent'
+
+export interface Program {
+  readonly name: string
+  readonly processes: number
+  /** The sum of their PSS. */
+  readonly bytes: number
+}
+
+export interface AtRest {
+  /** The largest first. */
+  readonly programs: readonly Program[]
+  /** CPU usage without a client, in cores. */
+  readonly cores: number
+}
+
+export interface LabAtRest extends AtRest {
+  /** CPU usage while a page follows the lab's events. */
+  readonly watchedCores: number
+  /** CPU usage while the agent and HAProxy are stopped: what Kubernetes uses by itself. */
+  readonly bareCores: number
+  /** Size of the nodes' files. They are in memory, but PSS counts only those that a process has mapped. */
+  readonly filesBytes: number
+}
+
+type Pids = () => Promise<number[]>
+
+export async function clusterAtRest(kwokctl: Kwokctl, signal: AbortSignal): Promise<AtRest> {
+  await using cluster = await kwokctl.create()
+  return await atRest(() => cluster.pids(), signal)
+}
+
+/** Measures a lab that has just become ready. The lab is of no use afterwards, because its agent was stopped. */
+export async function labAtRest(
+  own: OwnLabs,
+  name: string,
+  signal: AbortSignal,
+): Promise<LabAtRest> {
+  const pids = () => processTree(`HALAB_L_RUN=${own.env.HALAB_RUNTIME}/${name}`)
+  const running = async (program: string) => {
+    const found = (await pids()).filter((pid) => programOf(pid) === program)
+    if (found.length === 0) throw new Error(`the lab has no process of the program ${program}`)
+    return found
+  }
+  const unwatched = await atRest(pids, signal)
+  const [agent] = await running(AGENT)
+  const { blocks, bfree, bsize } = await statfs(`/proc/${agent}/root${paths.nodes}`)
+
+  using _page = await watch(own.agent(name), signal)
+  await pause(ADJUST_MS, signal)
+  const watchedCores = await cores(pids, signal)
+
+  using _stopped = stop([...(await running(AGENT)), ...(await running('haproxy'))])
+  await pause(ADJUST_MS, signal)
+  const bareCores = await cores(pids, signal)
+  return { ...unwatched, watchedCores, bareCores, filesBytes: (blocks - bfree) * bsize }
+}
+
+async function atRest(pids: Pids, signal: AbortSignal): Promise<AtRest> {
+  await pause(SETTLE_MS, signal)
+  const used = await cores(pids, signal)
+  const programs = await Promise.all(
+    [...Map.groupBy(await pids(), programOf)].map(async ([name, own]) => ({
+      name,
+      processes: own.length,
+      bytes: await pssBytes(own),
+    })),
+  )
+  if (programs.length === 0) throw new Error('the processes of the cluster were not found')
+  return { cores: used, programs: programs.sort((a, b) => b.bytes - a.bytes) }
+}
+
+async function cores(pids: Pids, signal: AbortSignal): Promise<number> {
+  const before = await cpuSeconds(await pids())
+  const began = performance.now()
+  await pause(MEASURE_MS, signal)
+  const after = await cpuSeconds(await pids())
+  return (after - before) / ((performance.now() - began) / 1000)
+}
+
+/** The first word of a process's name, without its folder. The agent has the name of its lab as a second word. */
+const programOf = (pid: number) => basename(calledAs(pid)).replace(/ .*/, '')
+
+/** Stops the processes until the result is disposed of. */
+function stop(pids: readonly number[]): Disposable {
+  const send = (signal: NodeJS.Signals) => pids.forEach((pid) => trySignal(pid, signal))
+  send('SIGSTOP')
+  return { [Symbol.dispose]: () => send('SIGCONT') }
+}

@@ -1,0 +1,91 @@
+/** Prints the results of `bench:start` beside their budgets, and writes them to bench/results.json. */
+import { writeFile } from 'node:fs/promises'
+import { cpus } from 'node:os'
+import { join } from 'node:path'
+import { duration } from '../../src/duration.ts'
+import { checkoutDir } from '../../src/paths.ts'
+import { printTable } from '../print-table.ts'
+import { median } from '../quantile.ts'
+import { megabytes, percent } from '../units.ts'
+import type { AtRest, LabAtRest, Program } from './at-rest.ts'
+
+/** `usable` and `ready` are multiples of kwokctl's time. */
+const BUDGET = { usable: 1.15, ready: 1.8, bytes: 950e6, cores: 0.25, ownCores: 0.08 }
+/** Programs with less memory share one row. */
+const LISTED_FROM_BYTES = 5e6
+
+/** The times of one run, in ms. */
+export interface Sample {
+  readonly kwokctl: number
+  readonly usable: number
+  readonly ready: number
+}
+
+export async function report(samples: readonly Sample[], lab: LabAtRest, peer: AtRest) {
+  const ms = (what: keyof Sample) => median(samples.map((sample) => sample[what]))
+  const ratio = (what: keyof Sample) => median(samples.map((each) => each[what] / each.kwokctl))
+  const results = {
+    machine: { cpus: cpus().length, model: cpus()[0]?.model },
+    runs: samples,
+    medianMs: { kwokctl: ms('kwokctl'), usable: ms('usable'), ready: ms('ready') },
+    ratio: { usable: ratio('usable'), ready: ratio('ready') },
+    cost: { memoryBytes: bytesOf(lab.programs), idleCpu: lab.cores },
+    atRest: { lab, kwokctl: peer },
+  }
+  await writeFile(join(checkoutDir, 'bench/results.json'), JSON.stringify(results, null, 2) + '\n')
+
+  const time = (what: 'usable' | 'ready') => [
+    `${what} after`,
+    `${duration(ms(what))}, ${ratio(what).toFixed(2)} × kwokctl`,
+    duration(ms('kwokctl')),
+    ...judged(ratio(what), BUDGET[what], (times) => `${times} ×`),
+  ]
+  const cpu = (what: string, cores: number, budget: number, ofPeer = '') => [
+    ...[what, percent(cores), ofPeer],
+    ...judged(cores, budget, percent),
+  ]
+  const { memoryBytes } = results.cost
+  printTable(
+    ['what', 'halab, three members', 'kwokctl, one member', 'budget', 'met'],
+    time('usable'),
+    time('ready'),
+    [
+      'memory of all processes (PSS)',
+      `${megabytes(memoryBytes)} (${Math.round(memoryBytes / 2 ** 20)} MiB)`,
+      megabytes(bytesOf(peer.programs)),
+      ...judged(memoryBytes, BUDGET.bytes, megabytes),
+    ],
+    ['files of the nodes, also in memory', megabytes(lab.filesBytes), '', '', ''],
+    cpu('CPU at rest, of one core', lab.cores, BUDGET.cores, percent(peer.cores)),
+    cpu("of that, halab's own work", lab.cores - lab.bareCores, BUDGET.ownCores),
+    cpu('CPU at rest, with a page open', lab.watchedCores, BUDGET.cores),
+    cpu("of that, halab's own work", lab.watchedCores - lab.bareCores, BUDGET.ownCores),
+  )
+  console.log()
+  printPrograms(lab.programs, peer.programs)
+}
+
+function judged(value: number, budget: number, show: (value: number) => string): string[] {
+  return [`≤ ${show(budget)}`, value <= budget ? 'yes' : 'no']
+}
+
+function printPrograms(...clusters: readonly (readonly Program[])[]): void {
+  const large = clusters.flat().filter(({ bytes }) => bytes >= LISTED_FROM_BYTES)
+  const listed = new Set(large.map(({ name }) => name))
+  const row = (label: string, belongs: (program: Program) => boolean) => [
+    label,
+    ...clusters.flatMap((programs) => {
+      const own = programs.filter(belongs)
+      const processes = own.reduce((sum, each) => sum + each.processes, 0)
+      return processes === 0 ? ['', ''] : [megabytes(bytesOf(own)), String(processes)]
+    }),
+  ]
+  printTable(
+    ['memory by program (PSS)', 'halab', 'processes', 'kwokctl', 'processes'],
+    ...[...listed].map((each) => row(each, ({ name }) => name === each)),
+    row('others', ({ name }) => !listed.has(name)),
+  )
+}
+
+const bytesOf = (programs: readonly Program[]) =>
+  programs.reduce((sum, { bytes }) => sum + bytes, 0)
