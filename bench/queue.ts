@@ -68,7 +68,7 @@ async function measure(count: number): Promise<readonly string[]> {
   await expect('the queue comes to rest', () => isAtRest(learners), count * PATIENCE_PER_LAB_MS)
   const waiting = learners.filter(({ run }) => run === undefined)
   const served = learners.filter(({ readyMs }) => readyMs !== undefined)
-  console.log(`${served.length} labs are running, and those who wait read:`)
+  console.log(`Running labs: ${served.length}. Those who wait read:`)
   for (const { told } of waiting) console.log(`  ${told}`)
 
   const changes = new Map<Asking, LeaderChanges>()
