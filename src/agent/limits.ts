@@ -107,6 +107,8 @@ export const LIMITS = {
   authorityFileBytes: 16 << 10,
   /** The longest RSA key that the agent signs with, which is also the longest that Go's TLS accepts. */
   authorityRsaBits: 8192,
+  /** How much of each file of etcd's write-ahead log stays reserved. A boot writes a tenth of this. */
+  walKeptBytes: 4 << 20,
   bootPollMs: 25,
   /** A boot that takes longer than this has failed. */
   bootTimeoutMs: 180_000,

@@ -51,6 +51,11 @@ test.each<[Topology, number]>([
     await nodesReady(topology.controlPlanes + topology.workers)
     const list = await on('cp-1', 'etcdctl', 'member', 'list')
     expect(list.match(/started/g)).toHaveLength(members)
+    // etcd has reserved 128 MB for its log, most of which the boot has freed.
+    const mebibytes = async (...options: string[]) =>
+      parseInt(await on('cp-1', 'du', '-sm', ...options, '/var/lib/etcd/member/wal'))
+    expect(await mebibytes('--apparent-size')).toBeGreaterThan(100)
+    expect(await mebibytes()).toBeLessThan(10)
   },
   BOOT_MS,
 )

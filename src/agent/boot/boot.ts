@@ -27,6 +27,7 @@ import {
 import { uploadKubeadmObjects } from './kubeadm-objects.ts'
 import { placeFiles, placeManifest } from './place-files.ts'
 import { createNodeServices, type NodeServices } from './services.ts'
+import { freeReservedLog } from './sparse-wal.ts'
 
 export interface BootOptions {
   readonly engine: Engine
@@ -277,7 +278,10 @@ async function startControlPlane(
   )
   servers.isUp(first.name)
   await Promise.all(leaders.map((name) => place(first, name, files)))
-  await until('the first API server to be ready', () => readyz(cluster, first.address), waiting)
+  await Promise.all([
+    until('the first API server to be ready', () => readyz(cluster, first.address), waiting),
+    ...members.map(freeReservedLog),
+  ])
   io.stage('first-readyz')
 
   const complete = (async () => {
