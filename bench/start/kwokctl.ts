@@ -34,7 +34,9 @@ export async function prepareKwokctl(folder: string, signal: AbortSignal): Promi
   return {
     async create() {
       signal.throwIfAborted()
-      const remove = async () => void (await kwokctl('delete'))
+      const remove = async () => {
+        await kwokctl('delete')
+      }
       const began = performance.now()
       try {
         await kwokctl(

@@ -82,7 +82,9 @@ test('a lab at rest is probed less often without a gap, and once more just befor
   )
   const target = 'cp-3/kube-apiserver'
   const thaw = () => agent.post('/v1/faults', { fault: 'thaw', target })
-  onTestFailed(async () => void (await thaw().catch(() => undefined)))
+  onTestFailed(async () => {
+    await thaw().catch(() => undefined)
+  })
   await agent.post('/v1/faults', { fault: 'freeze', target })
   const failed = await eventually('a failed probe', async () =>
     (await readyz()).find(({ n, ok }) => n > slow.n && !ok),

@@ -82,7 +82,10 @@ export function setupContext(
       const argv = ['systemctl', verb, name]
       const init = services.get(node)?.init
       // The nodes of the engine kind have a real systemd.
-      if (!init) return void (await exec(node, argv))
+      if (!init) {
+        await exec(node, argv)
+        return
+      }
       const result = await controlUnit(init, verb, name, by)
       lab.log.append({ kind: 'command', node, argv, exitCode: result.ok ? 0 : 1, by })
       if (result.ok) return

@@ -36,7 +36,9 @@ export function createPace(isBusy: () => boolean, over: AbortSignal): Pace {
   let quietMs = 0
   let woken = Promise.resolve()
 
-  const runAll = async () => void (await Promise.all([...beats].map(({ run }) => run())))
+  const runAll = async () => {
+    await Promise.all([...beats].map(({ run }) => run()))
+  }
   const schedule = (beat: Beat) => {
     clearInterval(beat.timer)
     if (!isSlow) beat.timer = setInterval(() => void beat.run(), beat.fullMs)

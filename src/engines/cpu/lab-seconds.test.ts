@@ -9,7 +9,7 @@ import { runFolder } from '../runs.ts'
 import { labSeconds, parseStat } from './lab-seconds.ts'
 
 test('no name of a process changes its numbers, and no other text is an error', () => {
-  const name = fc.string({ unit: fc.constantFrom(...')( \n7S'), maxLength: 15 })
+  const name = fc.string({ unit: fc.constantFrom(')', '(', ' ', '\n', '7', 'S'), maxLength: 15 })
   fc.assert(
     fc.property(name, fc.string(), (comm, other) => {
       const line = `42 (${comm}) S 7 42 42 0 -1 4194304 90 0 0 0 1 20 300 4000 20 0 1 0 5\n`

@@ -1,4 +1,4 @@
-import { execFileSync } from 'node:child_process'
+import { type ChildProcess, execFileSync } from 'node:child_process'
 import { closeSync, constants, openSync, writeSync } from 'node:fs'
 import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -7,7 +7,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { createSwap, type SwapMachine } from './index.ts'
 import { SWAP_LIMITS } from './limits.ts'
 
-const spawned = vi.hoisted(() => [] as import('node:child_process').ChildProcess[])
+const spawned = vi.hoisted(() => [] as ChildProcess[])
 vi.mock(import('node:child_process'), async (original) => {
   const real = await original()
   const spawn = (...args: Parameters<typeof real.spawn>) => {
