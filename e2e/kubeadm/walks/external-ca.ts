@@ -91,5 +91,11 @@ export const externalCaWalk: Walk = {
       effect: isReady('cp-2'),
       note: 'works with a prepared `kubelet.conf`, because no controller can sign one without `ca.key`',
     },
+    {
+      page,
+      on: 'w-1',
+      command: 'sudo kubeadm certs generate-csr',
+      effect: ['openssl req -in /etc/kubernetes/kubelet.conf.csr -noout -subject', /node:w-1/],
+    },
   ],
 }
