@@ -58,7 +58,7 @@ export async function fill(
 
   for (let labs = 1; labs <= most; labs += 1) {
     if ((await freeMemoryBytes()) < NEEDED_BYTES[engine])
-      return full(`there is no memory for lab ${labs}`)
+      return full(`too little memory is free for lab ${labs}`)
     const name = `dense-${labs}`
     const began = performance.now()
     try {

@@ -1,4 +1,4 @@
-/** Refuses a lab of somebody who does not wait in a queue, if the running labs leave no CPU for it. */
+/** Refuses a start outside the queue if the running labs leave no CPU for it. */
 import { HalabError } from '../../errors.ts'
 import { pause } from '../../polling.ts'
 import type { RunSummary } from '../../wire/lab.ts'

@@ -6,7 +6,7 @@ import { isBooting, isKept } from '../../pool/plan.ts'
 import { LAB_LIMITS } from './limits.ts'
 
 export interface CpuRoom {
-  /** The labs that take CPU time and belong to somebody. */
+  /** The labs that take CPU time, except for prepared ones. */
   readonly inUse: readonly RunSummary[]
   /** The cores that those of them take that have finished their start. */
   readonly usedCores: number

@@ -21,7 +21,7 @@ export interface Supply extends AsyncDisposable {
   readonly trouble: ErrorBody | null
   /** Why this lab could not be started a moment ago. */
   failureOf(lab: string): ErrorBody | undefined
-  /** For how many of these labs there is no memory, or no room in the cluster's quota. */
+  /** How many of these labs do not fit into memory, or into the cluster's quota. */
   lacking(labs: readonly string[]): number
   /** Time until all these labs are ready. */
   waitMs(labs: readonly string[]): number
@@ -74,7 +74,7 @@ export function createSupply(options: SupplyOptions): Supply {
     return seen.filter((run) => !own.has(run.name) && !(isKept(run) && run.stage === POD_STAGE))
   }
   const preparing = () => kept.filter(({ state }) => state === 'booting').map(({ lab }) => lab)
-  /** The room for a lab after `ahead` others have begun to boot. All labs count, whoever started them. */
+  /** The room for a lab after `ahead` others have begun to boot. Labs outside the class count, too. */
   const roomFor = (lab: string, ahead = 0) =>
     capacity?.roomFor(bytesOf(lab), {
       booting: others().filter(isBooting).length + preparing().length + ahead,
