@@ -68,3 +68,16 @@ test('a client is present until it leaves, and the pool does not count as a clie
   presence.touch('cli')
   expect(presence.awayMs).toBe(0)
 })
+
+test('a glance keeps a lab from being paused, but does not wake it', () => {
+  let [now, uses] = [0, 0]
+  const presence = createPresence(
+    () => now,
+    () => (uses += 1),
+  )
+  now = 60_000
+  presence.glance('cli')
+  expect([presence.awayMs, uses]).toEqual([0, 0])
+  presence.touch('cli')
+  expect(uses).toBe(1)
+})

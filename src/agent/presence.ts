@@ -6,6 +6,8 @@ export interface Presence {
   attach(client: ClientName): () => void
   /** Notes that a client has sent a request. */
   touch(client: ClientName): void
+  /** Like `touch`, but does not call `onUse`: the lab is not paused, but may come to rest. */
+  glance(client: ClientName): void
   readonly attached: number
   /** Time since a client was last connected or sent a request, in ms; 0 while a client is connected. */
   readonly awayMs: number
@@ -37,6 +39,9 @@ export function createPresence(
       if (!counts(client)) return
       lastMs = now()
       onUse?.()
+    },
+    glance(client) {
+      if (counts(client)) lastMs = now()
     },
     get attached() {
       return attached

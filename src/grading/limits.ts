@@ -16,6 +16,8 @@ export const READY_LIMIT_MS: Readonly<Record<EngineName, number>> = {
 }
 /** How long the tasks of an untouched lab must continue to fail; they are graded every second. */
 export const UNTOUCHED_WATCH_MS = 4_000
+/** How long the author gate leaves a lab alone so that it comes to rest, and writes evidence at the slow rate. */
+export const COME_TO_REST_MS = 30_000
 /** How long the author gate waits for all tasks to pass once the solution has ended. */
 export const SOLUTION_SETTLE_LIMIT_MS = 30_000
 /** How long the author gate waits for the reason code of a wrong attempt. This limit is documented in docs/labs.md. */

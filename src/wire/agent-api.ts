@@ -3,7 +3,7 @@
  * browser under `/api/runs/NAME/…`, behind its guard. `lab` in a terminal uses them too.
  *
  *   GET  /v1/run                       RunSummary
- *   GET  /v1/results                   Results (no attempt is counted)
+ *   GET  /v1/results                   Results (no attempt is counted); with `?glance`, a lab at rest stays at rest
  *   POST /v1/check     CheckRequest    Results (counts an attempt for each task named, or all)
  *   POST /v1/tasks/ID/hint             Hint
  *   POST /v1/tasks/ID/answer {value}   TaskResult

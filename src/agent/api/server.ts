@@ -77,8 +77,9 @@ async function answer(
   const { noRoom } = lab.log
   if (noRoom && caller === 'learner' && request.method === 'POST') throw noRoom
   const client = clientOf(request, caller)
+  if (url.searchParams.has('glance')) lab.presence.glance(client)
   // Do not count requests for `/v1/run` as activity, because every listing of the labs sends one to each lab.
-  if (url.pathname !== '/v1/run') lab.presence.touch(client)
+  else if (url.pathname !== '/v1/run') lab.presence.touch(client)
   const cover = () => (caller === 'learner' ? lab.summary().covered : undefined)
   if (['/v1/evidence', '/v1/map'].includes(url.pathname) && cover())
     throw new HalabError('covered', 'the lab hides its evidence for now', { hint: cover() ?? '' })

@@ -31,7 +31,7 @@ export async function gateRun(agent: AgentClient, signal: AbortSignal): Promise<
   return {
     name,
     seed,
-    results: () => agent.get<Results>('/v1/results'),
+    results: () => agent.get<Results>('/v1/results?glance'),
     script: (source, limitMs) => runScript(agent, source, limitMs, signal),
     cut: () => agent.post('/v1/cut'),
     async reset() {

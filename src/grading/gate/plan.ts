@@ -21,12 +21,16 @@ export interface WrongTrial {
    */
   readonly seenBefore?: boolean
 }
+export interface SolutionTrial {
+  readonly kind: 'solution'
+  readonly name: string
+  readonly wants: Wants
+  /** True if the lab is first left alone until it is at rest, as it is while a learner reads the lesson elsewhere. */
+  readonly afterRest?: boolean
+}
 export type Trial =
-  | {
-      readonly kind: 'untouched' | 'solution' | 'blinded'
-      readonly name: string
-      readonly wants: Wants
-    }
+  | { readonly kind: 'untouched' | 'blinded'; readonly name: string; readonly wants: Wants }
+  | SolutionTrial
   | WrongTrial
 
 /**
@@ -55,12 +59,13 @@ export function samplePlan(lab: string, attempts: readonly WrongAttempt[], key: 
 
 /**
  * The trials of each round after the first: only those whose results may differ. Each round starts a new lab, which has
- * another seed.
+ * another seed. In rounds with an even number, the solution begins in a lab at rest.
  */
-export function planAgain(plan: readonly Trial[]): Trial[] {
+export function planAgain(plan: readonly Trial[], round: number): Trial[] {
   return plan.flatMap((trial): Trial[] => {
     if (trial.kind === 'wrong') return [{ ...trial, seenBefore: true }]
-    return trial.name === 'solution' ? [trial] : []
+    if (trial.kind !== 'solution' || trial.name !== 'solution') return []
+    return [{ ...trial, afterRest: round % 2 === 0 }]
   })
 }
 

@@ -13,7 +13,7 @@ export interface ScriptEnd {
 export interface GateRun extends AsyncDisposable {
   readonly name: string
   readonly seed: number
-  /** The present verdicts; does not count as an attempt. */
+  /** The present verdicts; does not count as an attempt, and does not keep the lab from coming to rest. */
   results(): Promise<Results>
   /** Runs a script on the workstation as the learner, with `bash -euo pipefail`. */
   script(source: string, limitMs: number): Promise<ScriptEnd>

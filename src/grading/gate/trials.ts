@@ -6,6 +6,7 @@ import type { TaskResult } from '../../wire/results.ts'
 import {
   BLINDED_LIMIT_MS,
   BLINDED_WATCH_MS,
+  COME_TO_REST_MS,
   GATE_POLL_MS,
   SCRIPT_LIMIT_MS,
   SOLUTION_SETTLE_LIMIT_MS,
@@ -47,6 +48,7 @@ export async function tryOut(
     case 'untouched':
       return { expected, ...(await untouched(run, signal)) }
     case 'solution':
+      if (trial.afterRest) await pause(COME_TO_REST_MS, signal)
       return { expected, ...(await solution(lab, run, signal)) }
     case 'blinded':
       return { expected, ...(await blinded(run, signal)) }

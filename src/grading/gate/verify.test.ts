@@ -4,11 +4,12 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import type { Results, TaskStatus } from '../../wire/results.ts'
 import { defineLab } from '../labs/load.ts'
+import { COME_TO_REST_MS } from '../limits.ts'
 import { wrongAttemptsOf } from './attempts.ts'
 import { flakes } from './flakes.ts'
 import { junit } from './junit.ts'
 import { contentOf, openMemory } from './memory.ts'
-import { samplePlan, wholePlan } from './plan.ts'
+import { planAgain, samplePlan, wholePlan } from './plan.ts'
 import type { GateRun } from './run.ts'
 import { type GateOptions, type GateRow, unfinished, verify } from './verify.ts'
 import type { LoadedLab } from '../labs/loaded-lab.ts'
@@ -224,6 +225,16 @@ describe('the author gate', () => {
     expect(flaked).toHaveLength(1)
     expect(flaked[0]).toMatchObject({ failed: 1, of: 3 })
     expect(all.map((row) => row.round)).toEqual([1, 1, 1, 1, 2, 3])
+  })
+
+  it('lets the lab come to rest before the solution of every second round', async () => {
+    const rests = (round: number) => planAgain(wholePlan([]), round)
+    expect([2, 3, 4].flatMap(rests)).toMatchObject(
+      [true, false, true].map((afterRest) => ({ afterRest })),
+    )
+    const { all } = await gate({ solve: [PASS] }, { rounds: 2 })
+    expect(all.at(-1)).toMatchObject({ run: 'solution', round: 2, ok: true })
+    expect(all.at(-1)?.ms).toBeGreaterThanOrEqual(COME_TO_REST_MS)
   })
 })
 

@@ -53,7 +53,7 @@ export async function verify(options: GateOptions): Promise<GateRow[]> {
   const jobs = labs.flatMap(({ lab, plan }) =>
     Array.from({ length: rounds }, (_, i) => ({
       ...{ lab, round: i + 1 },
-      plan: i === 0 ? plan : planAgain(plan),
+      plan: i === 0 ? plan : planAgain(plan, i + 1),
     })),
   )
   const rows: GateRow[][] = []
@@ -83,7 +83,7 @@ export function unfinished(
   return labs
     .filter(({ lab, plan }) => {
       const made = rows.filter((row) => row.lab === lab.spec.id).length
-      return made < plan.length + (rounds - 1) * planAgain(plan).length
+      return made < plan.length + (rounds - 1) * planAgain(plan, rounds).length
     })
     .map(({ lab }) => lab.spec.id)
 }
