@@ -12,6 +12,8 @@ import { allPids, calledAs, pidOnNode, userNamespace } from './proc.ts'
 const SCAN_MS = 250
 /** While the lab is at rest, only one of this many scans is made. */
 const SCANS_AT_REST = 4
+/** A new shell is checked in this many scans, and then only in one of this many, because a lab has dozens of shells. */
+const SCANS_OF_A_SHELL = 8
 /**
  * Names of the components that the scan reports. haproxy and keepalived are missing, because each of their workers
  * would count as a component of its own.
@@ -57,7 +59,11 @@ export function scanProcesses(
    * started them.
    */
   const young = new Set<number>()
+  /** The number of the scan that first found each shell or nsenter process. They may still execute a component. */
+  const shells = new Map<number, number>()
   let scans = 0
+  const isDue = (pid: number): boolean =>
+    scans % SCANS_OF_A_SHELL === 0 || scans - (shells.get(pid) ?? scans) < SCANS_OF_A_SHELL
   const timer = setInterval(() => {
     scans += 1
     if (io.isAtRest?.() && scans % SCANS_AT_REST !== 0) return
@@ -71,7 +77,8 @@ export function scanProcesses(
       known.delete(pid)
       if (seen) io.process({ ...seen, event: 'exit', code: null, signal: null })
     }
-    const unknown = [...present].filter((pid) => !known.has(pid))
+    for (const pid of shells.keys()) if (!present.has(pid)) shells.delete(pid)
+    const unknown = [...present].filter((pid) => !known.has(pid) && isDue(pid))
     if (unknown.length === 0) return
     const byUserNamespace = new Map(
       [...nodes.values()].flatMap((node) =>
@@ -80,8 +87,11 @@ export function scanProcesses(
     )
     for (const pid of unknown) {
       const component = calledAs(pid).split('/').at(-1) ?? ''
-      // Check shells and nsenter processes again in the next scan, because they may be about to execute a component.
-      if (/^(sh|bash|nsenter|)$/.test(component)) continue
+      if (/^(sh|bash|nsenter|)$/.test(component)) {
+        if (!shells.has(pid)) shells.set(pid, scans)
+        continue
+      }
+      shells.delete(pid)
       const isOne = COMPONENTS.test(component) && isProgram(pid, component)
       const node = isOne ? byUserNamespace.get(userNamespace(pid)) : undefined
       const onNode = node?.pid === undefined ? undefined : pidOnNode(pid, node.pid)
