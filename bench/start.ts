@@ -41,11 +41,11 @@ try {
     console.error(`run ${i + 1} of ${runs}:`, JSON.stringify(samples.at(-1)))
   }
   // One after the other, because PSS divides the pages of a program among all processes that run it.
-  console.error('kwokctl at rest, for a minute')
+  console.error('kwokctl at rest, for a minute and a half')
   const peer = await clusterAtRest(kwokctl, signal)
-  console.error('the lab at rest, for two minutes')
-  await own.halabUntil(signal, 'up', LAB, '--name', 'at-rest')
-  await report(samples, await labAtRest(own, 'at-rest', signal), peer)
+  console.error('the lab at rest, for four minutes')
+  const start = (name: string) => own.halabUntil(signal, 'up', LAB, '--name', name)
+  await report(samples, await labAtRest(own, start, signal), peer)
 } catch (error) {
   if (!signal.aborted) throw error
 }

@@ -9,12 +9,12 @@ import type { OwnLabs } from '../own-labs.ts'
 import { cpuSeconds, processTree, pssBytes } from '../process-tree.ts'
 import type { Kwokctl } from './kwokctl.ts'
 
-/** Time in which a cluster finishes its start, and a lab that no client watches slows its probes down. */
-const SETTLE_MS = 30_000
+/** Time in which a cluster finishes its start, and a lab that no client watches comes to rest. */
+const SETTLE_MS = 60_000
 /** Time in which a lab adjusts to a new client, or to a stopped program. */
 const ADJUST_MS = 2_000
 /** Length of each measurement. Nodes whose kubelet is stopped stay Ready for longer than this. */
-const MEASURE_MS = 30_000
+const MEASURE_MS = 35_000
 
 const AGENT = 'halab-agent'
 
@@ -35,8 +35,8 @@ export interface AtRest {
 export interface LabAtRest extends AtRest {
   /** CPU usage while a page follows the lab's events. */
   readonly watchedCores: number
-  /** CPU usage while the agent and HAProxy are stopped: what Kubernetes uses by itself. */
-  readonly bareCores: number
+  /** CPU usage of halab's own work at rest: of its programs, and of the requests that they send. */
+  readonly ownCores: number
   /** Size of the nodes' files. They are in memory, but PSS counts only those that a process has mapped. */
   readonly filesBytes: number
 }
@@ -48,30 +48,48 @@ export async function clusterAtRest(kwokctl: Kwokctl, signal: AbortSignal): Prom
   return await atRest(() => cluster.pids(), signal)
 }
 
-/** Measures a lab that has just become ready. The lab is of no use afterwards, because its agent was stopped. */
+/** Measures the labs that `start` starts under the given names. */
 export async function labAtRest(
   own: OwnLabs,
-  name: string,
+  start: (name: string) => Promise<unknown>,
   signal: AbortSignal,
 ): Promise<LabAtRest> {
-  const pids = () => processTree(`HALAB_L_RUN=${own.env.HALAB_RUNTIME}/${name}`)
-  const running = async (program: string) => {
-    const found = (await pids()).filter((pid) => programOf(pid) === program)
-    if (found.length === 0) throw new Error(`the lab has no process of the program ${program}`)
-    return found
-  }
-  const unwatched = await atRest(pids, signal)
-  const [agent] = await running(AGENT)
+  const pidsOf =
+    (name: string): Pids =>
+    () =>
+      processTree(`HALAB_L_RUN=${own.env.HALAB_RUNTIME}/${name}`)
+  const [lab, twin] = [pidsOf('at-rest'), pidsOf('twin')]
+  await start('at-rest')
+  const unwatched = await atRest(lab, signal)
+  const [agent] = await running(lab, AGENT)
   const { blocks, bfree, bsize } = await statfs(`/proc/${agent}/root${paths.nodes}`)
 
-  using _page = await watch(own.agent(name), signal)
-  await pause(ADJUST_MS, signal)
-  const watchedCores = await cores(pids, signal)
+  await start('twin')
+  await pause(SETTLE_MS, signal)
+  const ownCores = await coresBeyondKubernetes(lab, twin, signal)
+  await own.halab('down', 'twin')
 
-  using _stopped = stop([...(await running(AGENT)), ...(await running('haproxy'))])
+  using _page = await watch(own.agent('at-rest'), signal)
   await pause(ADJUST_MS, signal)
-  const bareCores = await cores(pids, signal)
-  return { ...unwatched, watchedCores, bareCores, filesBytes: (blocks - bfree) * bsize }
+  const watchedCores = await cores(lab, signal)
+  return { ...unwatched, watchedCores, ownCores, filesBytes: (blocks - bfree) * bsize }
+}
+
+/**
+ * Returns how much more CPU a lab uses than its twin, in which only Kubernetes runs. Both are measured at the same time,
+ * because the speed of a virtual machine changes from one minute to the next by more than this difference.
+ */
+async function coresBeyondKubernetes(lab: Pids, twin: Pids, signal: AbortSignal): Promise<number> {
+  using _stopped = stop([...(await running(twin, AGENT)), ...(await running(twin, 'haproxy'))])
+  await pause(ADJUST_MS, signal)
+  const [whole, bare] = await Promise.all([cores(lab, signal), cores(twin, signal)])
+  return whole - bare
+}
+
+async function running(pids: Pids, program: string): Promise<number[]> {
+  const found = (await pids()).filter((pid) => programOf(pid) === program)
+  if (found.length === 0) throw new Error(`the lab has no process of the program ${program}`)
+  return found
 }
 
 async function atRest(pids: Pids, signal: AbortSignal): Promise<AtRest> {

@@ -57,9 +57,8 @@ export async function report(samples: readonly Sample[], lab: LabAtRest, peer: A
     ],
     ['files of the nodes, also in memory', megabytes(lab.filesBytes), '', '', ''],
     cpu('CPU at rest, of one core', lab.cores, BUDGET.cores, percent(peer.cores)),
-    cpu("of that, halab's own work", lab.cores - lab.bareCores, BUDGET.ownCores),
-    cpu('CPU at rest, with a page open', lab.watchedCores, BUDGET.cores),
-    cpu("of that, halab's own work", lab.watchedCores - lab.bareCores, BUDGET.ownCores),
+    cpu("of that, halab's own work", lab.ownCores, BUDGET.ownCores),
+    ['CPU with a page open, at the full rate', percent(lab.watchedCores), '', '', ''],
   )
   console.log()
   printPrograms(lab.programs, peer.programs)
