@@ -77,7 +77,11 @@ test('a lab at rest is probed less often without a gap, and once more just befor
     )
   const slow = await eventually(
     'probes at the slow rate',
-    async () => (await readyz()).find((line) => line.slow && line.ok),
+    async () => {
+      // The author gate asks for verdicts in this way, so that it also tests a lab at rest.
+      await agentClient(agent.socketPath).get('/v1/results?glance')
+      return (await readyz()).find((line) => line.slow && line.ok)
+    },
     180_000,
   )
   const target = 'cp-3/kube-apiserver'
@@ -89,6 +93,15 @@ test('a lab at rest is probed less often without a gap, and once more just befor
   const failed = await eventually('a failed probe', async () =>
     (await readyz()).find(({ n, ok }) => n > slow.n && !ok),
   )
+  // HAProxy's checks were off at rest. The evidence must not show that, and they must be on again.
+  const balancer = async () =>
+    (await lines()).flatMap((line) =>
+      line.kind === 'balancer' && line.server === 'cp-3' ? [line] : [],
+    )
+  await eventually('the server to be marked as down', async () =>
+    (await balancer()).find(({ n, up }) => n > slow.n && !up),
+  )
+  expect((await balancer()).map(({ check }) => check)).not.toContain('none')
   await thaw()
   await eventually('the recovery', async () => (await readyz()).at(-1)?.ok || undefined)
 

@@ -162,6 +162,7 @@ class RunningLab implements Lab {
   readonly #unwritten = createUnwritten(() => this.log.error ?? this.#archive.error)
   readonly #over = new AbortController()
   readonly #pace = createPace(() => isBusy(this.#idleness()), this.#over.signal)
+  readonly #gradedProbes = new Set<string>()
   readonly #idleMs: number
   readonly #notice: Notice
   readonly #status: Status
@@ -191,6 +192,7 @@ class RunningLab implements Lab {
       probes: (spec.probes ?? []).map(({ name }) => name),
       watch: spec.watch ?? [],
       held: () => this.#recorder?.held() ?? [],
+      onApi: (target, op) => this.#gradedProbes.add(`${target}/${op}`),
     })
     this.query = liveQuery({ booted: () => this.booted, log, isCut: () => this.isCut })
     this.#events = createLabEvents(nodes)
@@ -261,6 +263,7 @@ class RunningLab implements Lab {
         {
           lab: this.run.name,
           ...requestFor(this.spec),
+          gogc: this.run.gogc,
           files,
           io: engineIo({
             log: this.log,
@@ -294,6 +297,7 @@ class RunningLab implements Lab {
         record: (observation) => void this.log.append(observation),
         noRoom: () => this.log.noRoom,
         writes: this.spec.recorder?.writes ?? 'on',
+        isGraded: (target, op) => this.#gradedProbes.has(`${target}/${op}`),
         isExplained: (a, b) => isApart(this.map(), a, b),
       })
       const labFolder = `${courseOf(this.run)}/labs/${this.spec.id}`

@@ -24,13 +24,21 @@ export const LIMITS = {
    */
   slowEveryMs: 2000,
   /**
+   * At rest, the read and the write of a single API server are skipped until this much time has passed, so they are sent
+   * every 10 s. Graders allow 13 s between two of them.
+   */
+  rareAfterMs: 9000,
+  /**
    * A lab is at rest when nothing has happened for this long. This is longer than the time between two lines of a probe
    * that keeps failing, and than the 15 s after which a standby takes over a Lease.
    */
   slowAfterMs: 20_000,
   /** Equal results are combined into one line of evidence, which covers at most this much time. */
   summaryMs: 5000,
-  /** The same at rest. Lines then come every 6 s: the timeline and replays expect the next one within 7 s. */
+  /**
+   * The same at rest. Lines about the endpoint, readyz and etcd then come every 6 s: the timeline and replays expect the
+   * next one within 7 s.
+   */
   slowSummaryMs: 3000,
   /** Renewals of one Lease are recorded at most this often. */
   renewalEveryMs: 1000,
@@ -109,7 +117,10 @@ export const LIMITS = {
   authorityRsaBits: 8192,
   /** How much of each file of etcd's write-ahead log stays reserved. A boot writes a tenth of this. */
   walKeptBytes: 4 << 20,
-  bootPollMs: 25,
+  /** Time between two checks while a lab boots. Each check takes CPU time from the program that it waits for. */
+  bootPollMs: 50,
+  /** The same for the parts without which the lab is already usable. */
+  lateBootPollMs: 100,
   /** A boot that takes longer than this has failed. */
   bootTimeoutMs: 180_000,
   setupTimeoutMs: 60_000,

@@ -9,6 +9,7 @@ export MALLOC_ARENA_MAX=1
 # blocks instead of returning them to the kernel.
 export MALLOC_MMAP_THRESHOLD_=131072
 
-# V8 would let its young generation grow to 32 MB during the boot. Take care with other options of V8: most of them
-# change `v8.cachedDataVersionTag()`, and Node then cannot use the compiled code of its own modules.
-exec "$1" --disable-warning=ExperimentalWarning --max-semi-space-size=2 src/agent/main.ts
+# V8 would let its young generation grow to 32 MB during the boot. A small one is collected with less CPU by one thread.
+# Take care with other options of V8: most of them change `v8.cachedDataVersionTag()`, and Node then cannot use the
+# compiled code of its own modules.
+exec "$1" --disable-warning=ExperimentalWarning --max-semi-space-size=2 --no-parallel-scavenge src/agent/main.ts

@@ -9,6 +9,7 @@ import { resolveSets } from '../toolchain/index.ts'
 import { setsToInstall, type ProgramSet } from '../wire/addons.ts'
 import type { AgentClient } from '../wire/agent-client.ts'
 import type { EngineName } from '../wire/lab.ts'
+import { gogcFrom } from './gogc.ts'
 import { ensureKind } from './kind/kind-program.ts'
 import { removeOrphans } from './kind/reap.ts'
 import { requireRoom } from './machine.ts'
@@ -52,6 +53,7 @@ export async function launchRun(
   const beganNs = request.beganNs ?? process.hrtime.bigint()
   const engine = request.engine ?? 'namespaces'
   const idleMinutes = idleMinutesFrom(process.env['HALAB_IDLE_MINUTES'])
+  const gogc = gogcFrom(process.env['HALAB_GOGC'])
   await requireRoom(engine)
   if (engine !== 'pods') await resolveSets(setsToInstall(request.programs, engine), { signal })
   if (engine === 'kind') await ensureKind(signal)
@@ -71,6 +73,7 @@ export async function launchRun(
     beganNs: String(beganNs),
     goldenKey: goldenKey(request.programs),
     idleMinutes,
+    ...(gogc !== undefined && { gogc }),
     programs: request.programs,
     ...(request.pool && { pool: true }),
     ...(request.inClass && { inClass: true }),

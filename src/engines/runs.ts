@@ -40,6 +40,8 @@ export interface RunFile {
   readonly programs?: readonly ProgramSet[]
   /** Minutes without activity after which the lab is paused. With 0, it is never paused. */
   readonly idleMinutes?: number
+  /** GOGC of etcd and the control plane, if it is not halab's default. */
+  readonly gogc?: number
   /** Set if the lab belongs to a server's pool. The server holds a connection to the lab until the lab is claimed. */
   readonly pool?: true
   /** Set if the lab has stricter limits, because other learners use this machine, too. */

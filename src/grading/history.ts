@@ -137,6 +137,7 @@ export function createHistory(options: HistoryOptions = {}): History {
     },
     api(target, op, since) {
       if (target !== 'lb') mustExist(target, 'control-plane')
+      options.onApi?.(target, op)
       const from = start(since)
       return indexes.probes.api(target, op, heldApi(target, op)).filter(({ to }) => to >= from)
     },

@@ -79,6 +79,14 @@ export interface ApiObservation {
 }
 
 /**
+ * Whether a lab at rest may send this probe only every 10 s. Writes through the balancer and each server's readyz are
+ * enough to notice that something happens.
+ */
+export function isRareAtRest({ target, op }: Pick<ApiObservation, 'target' | 'op'>): boolean {
+  return target !== 'lb' && op !== 'readyz'
+}
+
+/**
  * Equal results of several requests to an application in a row. The requests come from the workstation's network, like
  * those of a user.
  */

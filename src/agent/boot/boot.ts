@@ -13,6 +13,7 @@ import type { Cluster, Engine, EngineIo, Node } from '../../engines/types.ts'
 import { settleAll } from '../../engines/settle-all.ts'
 import type { Addon } from '../../wire/addons.ts'
 import type { NodeName } from '../../wire/lab.ts'
+import { LIMITS } from '../limits.ts'
 import type { PowerChange } from '../units/index.ts'
 import type { FilesMaker } from './cluster-files.ts'
 import {
@@ -34,6 +35,8 @@ export interface BootOptions {
   readonly spec: ClusterSpec
   /** The addons that the lab installs after the boot. */
   readonly addons?: readonly Addon[]
+  /** GOGC of etcd and the control plane, if it is not halab's default. */
+  readonly gogc?: number | undefined
   readonly binaries: string
   /**
    * Path of the golden snapshot that etcd starts from. If absent, etcd starts empty, which is how the golden snapshot
@@ -166,7 +169,7 @@ interface Beginning {
  */
 function nodeStarter(
   { making, services, servers }: Beginning,
-  { spec, addons = [], socketDir, io, changePower }: BootOptions,
+  { spec, addons = [], gogc, socketDir, io, changePower }: BootOptions,
 ) {
   return async (node: Node, manifests: readonly string[]): Promise<void> => {
     const [files] = await Promise.all([making, node.powerOn()])
@@ -176,11 +179,13 @@ function nodeStarter(
     const service = createNodeServices(node, {
       topology: spec.topology,
       addons,
+      gogc,
       credentials: files.agent,
       units: unitsOf(node, spec),
       socketDir,
       serverUp: servers.whenUp(node),
       process: (event) => io.process(event),
+      isAtRest: () => io.isAtRest?.() ?? false,
       changePower: (change) => changePower(node.name, change),
       ...(kit.kubelet && { kubelet: kit.kubelet }),
     })
@@ -235,6 +240,7 @@ async function startControlPlane(
   signal: AbortSignal,
 ): Promise<{ complete: Promise<void> }> {
   const waiting: Waiting = { signal }
+  const later: Waiting = { signal, everyMs: LIMITS.lateBootPollMs }
   const nodes = [...cluster.nodes.values()]
   const order = staticPodOrder(spec.topology)
   const leaders = order.filter((name) => name !== 'etcd' && name !== 'kube-apiserver')
@@ -248,9 +254,8 @@ async function startControlPlane(
       const ready = await Promise.all(members.map((node) => etcdReady(node).catch(() => false)))
       return ready.filter(Boolean).length > members.length / 2
     },
-    // Poll less often than usual, because each check starts a process for every member and takes CPU time from the
-    // members. A late result does no harm, because it is only reported as a stage of the boot.
-    { signal, everyMs: 100 },
+    // A late result does no harm, because it is only reported as a stage of the boot.
+    later,
   )
   io.stage('quorum')
 
@@ -263,7 +268,7 @@ async function startControlPlane(
       await until(
         `the API server of ${before.name} to start`,
         () => begun(before.address, PORTS.api),
-        waiting,
+        later,
       )
       await place(node, 'kube-apiserver', files)
     }
@@ -293,14 +298,14 @@ async function startControlPlane(
         await until(
           `the API server of ${node.name} to be almost ready`,
           () => almostReady(node.address, files.agent),
-          waiting,
+          later,
         )
         servers.isUp(node.name)
         await Promise.all(leaders.map((name) => place(node, name, files)))
         await until(
           `the API server of ${node.name} to be ready`,
           () => readyz(cluster, node.address),
-          waiting,
+          later,
         )
       }),
     )

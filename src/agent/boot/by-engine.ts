@@ -16,6 +16,8 @@ export interface BootRequest {
   readonly spec: ClusterSpec
   readonly begins: ClusterStart
   readonly addons: readonly Addon[]
+  /** GOGC of etcd and the control plane, if it is not halab's default. */
+  readonly gogc?: number | undefined
   /** Makes the cluster's files. The boot disposes of this object. */
   readonly files: FilesMaker
   readonly io: EngineIo
@@ -46,8 +48,8 @@ const GOLDEN_COPY = `${paths.lab}/golden.db`
 
 const IN_NAMESPACES: Booter = {
   keep: (key) => copyFile(`${paths.golden}/${key}.db`, GOLDEN_COPY),
-  async boot({ spec, begins, addons, files, io, changePower }, signal) {
-    const common = { engine: namespacesEngine, spec, addons, io, changePower }
+  async boot({ spec, begins, addons, gogc, files, io, changePower }, signal) {
+    const common = { engine: namespacesEngine, spec, addons, gogc, io, changePower }
     const socketDir = paths.sockets
     if (begins === 'running') {
       const from = { files, binaries: paths.binaries, goldenPath: GOLDEN_COPY }

@@ -123,7 +123,7 @@ const LAST_HOOKS = new Set([
 ])
 
 /**
- * Keeps connections open between requests. API servers are polled constantly while they start, so this saves forty TLS
+ * Keeps connections open between requests. API servers are polled constantly while they start, so this saves twenty TLS
  * handshakes per second.
  */
 const asked = new Agent({ keepAlive: true, maxSockets: 2, timeout: 2 * LIMITS.probeTimeoutMs })

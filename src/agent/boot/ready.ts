@@ -6,6 +6,7 @@ import type { KubeClient } from '../../kube/index.ts'
 import type { V1Lease, V1NodeList, V1ServiceAccount } from '@kubernetes/client-node'
 import type { Topology } from '../../wire/lab.ts'
 import type { MapState } from '../../wire/state.ts'
+import { LIMITS } from '../limits.ts'
 import { showServers } from '../recorder/balancer.ts'
 import { agentClient } from './agent-client.ts'
 import type { BootedCluster } from './boot.ts'
@@ -72,7 +73,7 @@ export async function untilReady(
   signal: AbortSignal,
   before?: MapState,
 ): Promise<void> {
-  const waiting: Waiting = { signal, everyMs: 100 }
+  const waiting: Waiting = { signal, everyMs: LIMITS.lateBootPollMs }
   const nodes = [...booted.cluster.nodes.values()]
   const members = new Set(etcdNodes(topology).map(({ name }) => name))
   const controlPlanes = nodes.filter(({ role }) => role === 'control-plane')

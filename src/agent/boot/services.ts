@@ -31,6 +31,8 @@ export interface NodeServices {
 export interface ServiceOptions extends KubeletSetting {
   readonly topology: Topology
   readonly process: (event: ProcessEvent) => void
+  readonly gogc?: number | undefined
+  readonly isAtRest: () => boolean
   /** Called when root on the node runs `reboot` or `poweroff`. */
   readonly changePower: (change: PowerChange) => Promise<void>
 }
@@ -68,7 +70,12 @@ export function createNodeServices(node: Node, options: ServiceOptions): NodeSer
   async function start(): Promise<void> {
     if (node.role === 'workstation') return
     if (options.units.some(({ name }) => name === 'kubelet'))
-      runtime = createContainerRuntime(node, knownImages(undefined, isInstalled), pulledImages)
+      runtime = createContainerRuntime(
+        node,
+        knownImages(undefined, isInstalled, options.gogc),
+        pulledImages,
+        options.isAtRest,
+      )
     await Promise.all([
       init.boot(),
       serveNodeTools(node, { init, power }),

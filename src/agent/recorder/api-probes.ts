@@ -36,6 +36,8 @@ export interface ApiProbeOptions {
   readonly counts: (ok: boolean) => boolean
   /** Whether to send a probe now, given the time since the last one. */
   readonly isDue: (sinceLastMs: number) => boolean
+  /** Whether the probe is sent only every 10 s while the lab is at rest. */
+  readonly isRare: () => boolean
   readonly onProbe: (ok: boolean, askedMs: number) => void
 }
 
@@ -54,12 +56,16 @@ export function probeApi(options: ApiProbeOptions, signal: AbortSignal): () => H
     for (const sum of told) record(lineOf(sum))
   }
   let last = -Infinity
+  let wasSlow = false
   pace.every(
     options.everyMs,
     async () => {
       const asked = clock.now()
       if (!options.isDue(asked - last)) return
+      // The first probe at rest is always sent. Its mark `slow` tells graders that the next one may come much later.
+      if (wasSlow && pace.isSlow && options.isRare() && asked - last < LIMITS.rareAfterMs) return
       last = asked
+      wasSlow = pace.isSlow
       const rate = pace.isSlow && ({ slow: true } as const)
       const probe = await ask(client, target, op, signal)
       if (signal.aborted || probe === null || !counts(probe.ok)) return

@@ -7,6 +7,7 @@ import type { Pace } from '../pace/pace.ts'
 import { askEnvoy } from './envoy.ts'
 import { gapRecorder } from './gaps.ts'
 import { askHaproxy } from './haproxy.ts'
+import type { RestingChecks } from './resting-checks.ts'
 
 export interface BalancerOptions {
   readonly cluster: Cluster
@@ -18,6 +19,7 @@ export interface BalancerOptions {
 
 export function recordBalancer(
   { cluster, node, clock, pace, record }: BalancerOptions,
+  checks: RestingChecks | undefined,
   signal: AbortSignal,
 ): void {
   const gap = gapRecorder(`balancer/${node.name}`, clock, record, signal)
@@ -29,11 +31,19 @@ export function recordBalancer(
         ? []
         : [{ ...seen, up: false, connections: 0, removed: true as const }],
     )
+  /** The evidence keeps the kind of check that is configured, even while halab has switched the checks off. */
+  const asConfigured = (seen: BalancerObservation): BalancerObservation => {
+    const { check: _none, ...server } = seen
+    const check = known.get(seen.server)?.seen.check
+    return seen.check === 'none' ? { ...server, ...(check && { check }) } : seen
+  }
   pace.every(
     LIMITS.balancerEveryMs,
     async () => {
       const asked = clock.now()
-      const servers = await showServers(cluster, node).catch(() => undefined)
+      const wereOff = checks?.areOff ?? false
+      const shown = await showServers(cluster, node).catch(() => undefined)
+      const servers = wereOff || checks?.areOff ? shown?.map(asConfigured) : shown
       if (signal.aborted) return
       // The balancer does not answer while it is off or frozen. This is only a gap here, because the evidence about
       // processes and faults contains the reason.

@@ -1,4 +1,4 @@
-/** HAProxy's own view of its servers, read from its socket. */
+/** HAProxy's socket: its own view of its servers, and the switch for their health checks. */
 import { connect } from 'node:net'
 import { HAPROXY_SOCKET } from '../../cluster/balancer.ts'
 import { PORTS } from '../../cluster/facts.ts'
@@ -6,32 +6,61 @@ import type { Cluster, Node } from '../../engines/types.ts'
 import type { BalancerObservation } from '../../wire/evidence.ts'
 import { LIMITS } from '../limits.ts'
 
-export async function askHaproxy(node: Node, cluster: Cluster): Promise<BalancerObservation[]> {
+/** One line of HAProxy's table of servers. `name` is the name of the server's node. */
+interface Row {
+  readonly name: string
+  column(name: string): string
+}
+
+/** Returns the lines about API servers. HAProxy may also balance an application, which has probes of its own. */
+async function apiServers(node: Node, cluster: Cluster): Promise<Row[]> {
   const table = await ask(node.path(HAPROXY_SOCKET), 'show stat -1 4 -1')
-  const [head = '', ...rows] = table.split('\n')
+  const [head = '', ...lines] = table.split('\n')
   const columns = head.replace(/^# /, '').split(',')
-  const column = (row: string, name: string) => row.split(',')[columns.indexOf(name)] ?? ''
   // Identify a server by its address, because the configuration may give it any name.
   const names = new Map(
     [...cluster.nodes.values()].map(({ name, address }) => [`${address}:${PORTS.api}`, name]),
   )
-  const nameOf = (row: string) => names.get(column(row, 'addr')) ?? column(row, 'svname')
-  const servers = rows
-    .filter((row) => row.includes(','))
-    // Leave out the servers of an application, which HAProxy may also balance. Applications have probes of their own.
-    .filter((row) => /^cp-\d+$/.test(nameOf(row)))
-    .map((row) => ({
-      sessions: Number(column(row, 'stot')),
-      seen: {
-        kind: 'balancer' as const,
-        balancer: node.name,
-        server: nameOf(row),
-        // HAProxy considers a server without a health check to be up.
-        up: /^(UP|no check)/.test(column(row, 'status')),
-        connections: Number(column(row, 'scur')),
-        ...checkOf(column(row, 'status'), column(row, 'check_status')),
-      },
-    }))
+  return lines
+    .filter((line) => line.includes(','))
+    .map((line) => {
+      const values = line.split(',')
+      const column = (name: string) => values[columns.indexOf(name)] ?? ''
+      return { name: names.get(column('addr')) ?? column('svname'), column }
+    })
+    .filter(({ name }) => /^cp-\d+$/.test(name))
+}
+
+/** Returns the API servers that have passed their last health check, as `backend/server`. */
+export async function healthyServers(node: Node, cluster: Cluster): Promise<string[]> {
+  return (await apiServers(node, cluster))
+    .filter((row) => row.column('status') === 'UP')
+    .map((row) => `${row.column('pxname')}/${row.column('svname')}`)
+    .filter((server) => /^[\w.:-]+\/[\w.:-]+$/.test(server))
+}
+
+/** Switches the health checks of these servers off or on. The servers keep their state. */
+export async function switchChecks(
+  node: Node,
+  servers: readonly string[],
+  verb: 'disable' | 'enable',
+): Promise<void> {
+  await ask(node.path(HAPROXY_SOCKET), servers.map((each) => `${verb} health ${each}`).join('; '))
+}
+
+export async function askHaproxy(node: Node, cluster: Cluster): Promise<BalancerObservation[]> {
+  const servers = (await apiServers(node, cluster)).map((row) => ({
+    sessions: Number(row.column('stot')),
+    seen: {
+      kind: 'balancer' as const,
+      balancer: node.name,
+      server: row.name,
+      // HAProxy considers a server without a health check to be up.
+      up: /^(UP|no check)/.test(row.column('status')),
+      connections: Number(row.column('scur')),
+      ...checkOf(row.column('status'), row.column('check_status')),
+    },
+  }))
   // A server may also be listed in a backend that is no longer used. The entry with the most sessions counts.
   const inUse = new Map(
     servers.sort((a, b) => a.sessions - b.sessions).map(({ seen }) => [seen.server, seen]),

@@ -10,6 +10,7 @@ import { rememberCluster } from './cluster-memory.ts'
 import { cutMemory } from './cuts.ts'
 import { gapRecorder } from './gaps.ts'
 import { monitorRecorder } from './monitor-recorder.ts'
+import { restChecks, type RestingChecks } from './resting-checks.ts'
 import { isWritten, observe, type Session, type SessionOptions } from './session.ts'
 
 export interface RecorderOptions extends SessionOptions {
@@ -37,6 +38,7 @@ export function startRecorder(options: RecorderOptions): Recorder {
   const pause = gapRecorder('pause', clock, record, over.signal)
   let memory = rememberCluster(options)
   const cuts = cutMemory()
+  const checks = checksOf(options, over.signal)
   const writes = writeGaps(options, over.signal)
   let how = options.writes
   let session: Session | undefined
@@ -45,7 +47,7 @@ export function startRecorder(options: RecorderOptions): Recorder {
 
   const begin = () => {
     if (!paused && !blind && !over.signal.aborted)
-      session ??= observe(options, { memory, cuts, writes: () => how })
+      session ??= observe(options, { memory, cuts, checks, writes: () => how })
   }
   const end = async () => {
     const ending = session
@@ -101,6 +103,17 @@ export function startRecorder(options: RecorderOptions): Recorder {
       await end()
     },
   }
+}
+
+/** These outlast the sessions, so that the checks come back even while the recorder has stopped for a full disk. */
+function checksOf(
+  { booted: { cluster }, pace }: RecorderOptions,
+  signal: AbortSignal,
+): ReadonlyMap<string, RestingChecks> {
+  const balancers = [...cluster.nodes.values()].filter(
+    ({ role }) => role === 'load-balancer' && cluster.balancer === 'haproxy',
+  )
+  return new Map(balancers.map((node) => [node.name, restChecks({ cluster, node, pace }, signal)]))
 }
 
 /** Returns a function that records a gap for each target while the recorder does not write to it. */

@@ -4,7 +4,7 @@ import { etcdNodes } from '../../cluster/layout.ts'
 import type { Node } from '../../engines/types.ts'
 import type { AppProbe, Held, RecorderWrites } from '../../grading/index.ts'
 import { anonymousFirst, type KubeClient, type Requester } from '../../kube/index.ts'
-import type { ApiObservation, Observation } from '../../wire/evidence.ts'
+import { type ApiObservation, isRareAtRest, type Observation } from '../../wire/evidence.ts'
 import type { NodeRole, Topology } from '../../wire/lab.ts'
 import { agentClient } from '../boot/agent-client.ts'
 import type { BootedCluster } from '../boot/boot.ts'
@@ -17,6 +17,7 @@ import { recordBalancer, recordEndpoint } from './balancer.ts'
 import type { ClusterMemory } from './cluster-memory.ts'
 import { type CutMemory, recordCuts } from './cuts.ts'
 import { recordEtcd } from './etcd/index.ts'
+import type { RestingChecks } from './resting-checks.ts'
 import { serverHealth } from './server-health.ts'
 
 export interface SessionOptions {
@@ -27,6 +28,8 @@ export interface SessionOptions {
   readonly clock: LabClock
   readonly pace: Pace
   readonly record: (observation: Observation) => void
+  /** Whether a grader has asked for the results of this probe. */
+  readonly isGraded: (target: string, op: ApiObservation['op']) => boolean
   /** Whether the evidence already explains why two nodes cannot reach each other. */
   readonly isExplained: (a: string, b: string) => boolean
 }
@@ -35,6 +38,8 @@ export interface SessionOptions {
 export interface Kept {
   readonly memory: ClusterMemory
   readonly cuts: CutMemory
+  /** By the name of the load balancer. */
+  readonly checks: ReadonlyMap<string, RestingChecks>
   readonly writes: () => RecorderWrites
 }
 
@@ -70,7 +75,7 @@ export function observe(options: SessionOptions, kept: Kept): Session {
   recordCuts({ ...kept.cuts, nodes: machines, pace, record, isExplained }, signal)
   for (const node of nodesOf(options, 'load-balancer')) {
     const balancer = { cluster, node, clock, pace, record }
-    recordBalancer(balancer, signal)
+    recordBalancer(balancer, kept.checks.get(node.name), signal)
     if (topology.balancers > 1) recordEndpoint(balancer, ENDPOINT.address, signal)
   }
   return {
@@ -102,8 +107,9 @@ function observeApi(
         (writes() === 'on' || pace.isSlow || sinceLastMs >= LIMITS.sparseWriteEveryMs))
     const counts = (ok: boolean): boolean =>
       memory.counts(`api/${target}/${op}`, ok) && (ok || booted.cluster.hasOwnLink())
+    const isRare = (): boolean => isRareAtRest({ target, op }) && !options.isGraded(target, op)
     const common = { target, op, everyMs, client, clock, pace, record }
-    held.push(probeApi({ ...common, counts, onProbe, isDue }, signal))
+    held.push(probeApi({ ...common, counts, onProbe, isDue, isRare }, signal))
   }
 
   probe(ENDPOINT.name, clientOf(ENDPOINT.address), 'write', LIMITS.writeEveryMs)

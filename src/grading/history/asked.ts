@@ -138,6 +138,8 @@ export interface HistoryOptions {
    * them every few seconds.
    */
   readonly held?: () => readonly Held[]
+  /** Called whenever the results of an API probe are asked for. */
+  readonly onApi?: (target: string, op: ApiObservation['op']) => void
 }
 export type Held = (ApiObservation | AppObservation | EtcdObservation) & {
   readonly untilMs: number

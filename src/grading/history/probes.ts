@@ -1,4 +1,9 @@
-import type { ApiObservation, EtcdObservation, EvidenceHead } from '../../wire/evidence.ts'
+import {
+  type ApiObservation,
+  type EtcdObservation,
+  type EvidenceHead,
+  isRareAtRest,
+} from '../../wire/evidence.ts'
 import type { Sample } from '../temporal.ts'
 
 /** A period in which one API probe always gave the same answer. */
@@ -49,9 +54,11 @@ export interface ProbeIndex {
 
 /**
  * Equal answers that are further apart than this, in ms, are two periods, because there was no probe in between. The
- * recorder repeats each probe at least every 2 s, and a probe times out after 1 s.
+ * recorder repeats most probes at least every 2 s, and a probe times out after 1 s.
  */
 const HOLE_MS = 3_000
+/** The same for the reads and writes of a single API server in a lab at rest, which are repeated every 10 s. */
+const RARE_HOLE_MS = 13_000
 
 export function createProbeIndex(): ProbeIndex {
   const api = new Map<string, ApiStretch[]>()
@@ -61,19 +68,19 @@ export function createProbeIndex(): ProbeIndex {
     appendApi(line) {
       targets.add(line.target)
       const key = `${line.target}/${line.op}`
-      api.set(key, extendApi(api.get(key) ?? [], apiStretch(line)))
+      api.set(key, extendApi(api.get(key) ?? [], line))
     },
     appendEtcd(line) {
       const told = etcd.get(line.member) ?? []
-      etcd.set(line.member, extend(told, etcdStretch(line), sameMember, firstOf))
+      etcd.set(line.member, extend(told, etcdStretch(line), continuesMember, firstOf))
     },
     api(target, op, held) {
       const told = api.get(`${target}/${op}`) ?? []
-      return held ? extendApi([...told], apiStretch(held)) : told
+      return held ? extendApi([...told], held) : told
     },
     etcd(member, held) {
       const told = etcd.get(member) ?? []
-      return held ? extend([...told], etcdStretch(held), sameMember, firstOf) : told
+      return held ? extend([...told], etcdStretch(held), continuesMember, firstOf) : told
     },
     targets: () => [...targets],
     members: () => [...etcd.keys()],
@@ -96,14 +103,15 @@ function apiStretch(line: ApiLine): ApiStretch {
 const FULL_RATE_MS = 250
 
 /**
- * Adds `next` to the periods of a probe. Outages are measured from the last success. If that was at the slow rate, it
+ * Adds a line to the periods of a probe. Outages are measured from the last success. If that was at the slow rate, it
  * counts until a probe at the full rate would have been sent, so that the rest does not make the outage longer.
  */
-function extendApi(list: ApiStretch[], next: ApiStretch): ApiStretch[] {
-  const last = list.at(-1)
+function extendApi(list: ApiStretch[], line: ApiLine): ApiStretch[] {
+  const [last, next] = [list.at(-1), apiStretch(line)]
   if (last?.slow && last.ok && !next.ok && next.from - last.to <= HOLE_MS)
     list[list.length - 1] = { ...last, to: Math.max(last.to, next.from - FULL_RATE_MS) }
-  return extend(list, next, sameAnswer)
+  const holeMs = last?.slow && isRareAtRest(line) ? RARE_HOLE_MS : HOLE_MS
+  return extend(list, next, (a, b) => sameAnswer(a, b) && b.from - a.to <= holeMs)
 }
 
 function etcdStretch(line: EtcdLine): EtcdStretch {
@@ -132,8 +140,9 @@ function sameAnswer(a: ApiStretch, b: ApiStretch): boolean {
   return a.ok === b.ok && a.reason === b.reason
 }
 
-function sameMember(a: EtcdStretch, b: EtcdStretch): boolean {
+function continuesMember(a: EtcdStretch, b: EtcdStretch): boolean {
   return (
+    b.from - a.to <= HOLE_MS &&
     a.ok === b.ok &&
     a.leader === b.leader &&
     a.term === b.term &&
@@ -154,17 +163,17 @@ function sameMember(a: EtcdStretch, b: EtcdStretch): boolean {
 const SHRUNK = 0.9
 
 /**
- * Extends the last period of `list` if `next` has the same state, and otherwise appends `next` as a new period. The
+ * Extends the last period of `list` if `next` continues it, and otherwise appends `next` as a new period. The
  * evidence of an extended period is its first and its last line.
  */
 function extend<T extends Sample & { readonly evidence: readonly number[] }>(
   list: T[],
   next: T,
-  same: (a: T, b: T) => boolean,
+  continues: (a: T, b: T) => boolean,
   keep: (first: T) => Partial<T> = () => ({}),
 ): T[] {
   const last = list.at(-1)
-  if (!last || !same(last, next) || next.from - last.to > HOLE_MS) {
+  if (!last || !continues(last, next)) {
     list.push(next)
     return list
   }

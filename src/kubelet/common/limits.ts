@@ -56,6 +56,11 @@ export const SIMULATED_START_MAX_MS = 1_500
  */
 export const FIRST_READY_MIN_MS = 100
 export const FIRST_READY_MAX_MS = 1_000
+/**
+ * Time between readiness probes of a healthy static Pod while the lab is at rest. kubeadm's manifests ask for one probe
+ * per second, and the recorder already probes the same programs.
+ */
+export const READY_AT_REST_MS = 10_000
 
 /** How long the API server's answer about a token is cached, like the kubelet's webhook.cacheTTL. */
 export const REVIEW_KEPT_MS = 120_000

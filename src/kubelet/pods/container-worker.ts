@@ -273,6 +273,7 @@ export function createContainerWorker(
           void stop(own === undefined ? podGraceMs() : own * 1_000)
         },
       },
+      () => context.source === 'file' && runtime.isAtRest(),
     )
   }
 

@@ -1,3 +1,4 @@
+import { setTimeout as delay } from 'node:timers/promises'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import type { Node } from '../../engines/types.ts'
 import type { KubeContainer } from '../../kube/index.ts'
@@ -11,6 +12,7 @@ const PROBE = { exec: { command: ['true'] }, periodSeconds: 0.05, failureThresho
 const activity = { active: true, epoch: 0, whenActive: async () => undefined, onResume: vi.fn() }
 
 let isWell: boolean
+let isAtRest: boolean
 let asked: number
 let findings: Container['findings']
 let startedAt: Date
@@ -19,6 +21,7 @@ let probes: ContainerProbes | undefined
 
 beforeEach(() => {
   isWell = true
+  isAtRest = false
   asked = 0
   findings = { started: false, ready: false }
   startedAt = new Date()
@@ -44,6 +47,7 @@ function start(container: Partial<KubeContainer>): void {
     activity,
     { spec, address: '', ...run },
     listener,
+    () => isAtRest,
   )
 }
 
@@ -70,4 +74,31 @@ test('a container that has run for longer than its initial delay is probed at on
   startedAt = new Date(Date.now() - 60_000)
   start({ readinessProbe: { ...PROBE, initialDelaySeconds: 60 } })
   await vi.waitFor(() => expect(told).toEqual(['ready']))
+})
+
+test('a ready container is probed less often at rest, and as usual after that', async () => {
+  isAtRest = true
+  start({ readinessProbe: PROBE })
+  await vi.waitFor(() => expect(told).toEqual(['ready']))
+  isWell = false
+  await delay(10 * PROBE.periodSeconds * 1000)
+  expect(asked).toBe(1)
+
+  isAtRest = false
+  await vi.waitFor(() => expect(told).toContain('not ready'))
+})
+
+test('a failing readiness probe keeps its period at rest', async () => {
+  start({ readinessProbe: { ...PROBE, failureThreshold: 5 } })
+  await vi.waitFor(() => expect(told).toEqual(['ready']))
+  isWell = false
+  await vi.waitFor(() => expect(told).toContain('readiness ill'), { interval: 5 })
+  isAtRest = true
+  await vi.waitFor(() => expect(told).toContain('not ready'))
+})
+
+test('a liveness probe keeps its period at rest', async () => {
+  isAtRest = true
+  start({ livenessProbe: PROBE })
+  await vi.waitFor(() => expect(asked).toBeGreaterThan(3))
 })

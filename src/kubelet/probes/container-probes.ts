@@ -3,7 +3,7 @@ import type { Node } from '../../engines/types.ts'
 import type { KubeProbe } from '../../kube/index.ts'
 import type { Activity } from '../common/activity.ts'
 import type { Container } from '../runtime/container.ts'
-import { FIRST_READY_MAX_MS, FIRST_READY_MIN_MS } from '../common/limits.ts'
+import { FIRST_READY_MAX_MS, FIRST_READY_MIN_MS, READY_AT_REST_MS } from '../common/limits.ts'
 import { createProber } from './probe.ts'
 import type { Probed } from './probe.ts'
 import { advance, initialState, probeTiming } from './probe-state.ts'
@@ -31,11 +31,13 @@ export interface ProbeListener {
   failed(kind: ProbeKind, message: string): void
 }
 
+/** While `isAtRest` is true, a container that has passed its last readiness probe gets these probes less often. */
 export function startProbes(
   node: Node,
   activity: Activity,
   probed: Probed & Pick<Container, 'startedAt' | 'findings'>,
   listener: ProbeListener,
+  isAtRest: () => boolean = () => false,
 ): ContainerProbes {
   const { spec: container, startedAt, findings } = probed
   const stopping = new AbortController()
@@ -100,6 +102,9 @@ export function startProbes(
       // starts on a busy machine.
       await delay(isAwaited() ? Math.min(restMs, awaitedMs) : restMs, undefined, { signal })
       awaitedMs = Math.min(1.5 * awaitedMs, FIRST_READY_MAX_MS)
+      const isHealthy = kind === 'readiness' && outcome === 'success' && findings.ready
+      while (isHealthy && isAtRest() && performance.now() - askedAt < READY_AT_REST_MS)
+        await delay(timing.periodMs, undefined, { signal })
     }
   }
 

@@ -28,6 +28,8 @@ export interface ContainerRuntime extends AsyncDisposable {
   /** The images that were pulled or used on the node, as their names were written. */
   readonly pulled: Set<string>
   readonly activity: Activity
+  /** Whether the lab is at rest: no client uses it, and nothing happens in it. */
+  readonly isAtRest: () => boolean
   /** Id of the node's present boot. It changes after each loss of power. */
   readonly bootId: string
   /** The Pods that kubelets have started. */
@@ -70,6 +72,7 @@ export function createContainerRuntime(
   node: Node,
   images: ImageTable,
   pulled = new Set<string>(),
+  isAtRest: () => boolean = () => false,
 ): ContainerRuntime {
   /** Both lists are in the order of creation. */
   let sandboxes: readonly HeldSandbox[] = []
@@ -181,7 +184,7 @@ export function createContainerRuntime(
   }
 
   return {
-    ...{ node, images, pulled, activity, bootId: randomUUID() },
+    ...{ node, images, pulled, activity, isAtRest, bootId: randomUUID() },
     ...{ containers, latest, sandbox, ensureSandbox, stopSandbox, removeSandbox, start, forget },
     pods() {
       const managed = sandboxes.filter(({ request }) => !request.unmanaged)

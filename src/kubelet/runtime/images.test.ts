@@ -61,3 +61,9 @@ test.each([
 ])('the version that runs instead of %s is %s', (image, version) => {
   expect(versionInstead(image)).toBe(version)
 })
+
+test('etcd and the control plane get the chosen GOGC, and other programs keep their own', () => {
+  const images = knownImages(undefined, undefined, 18)
+  const gogcOf = (name: string) => images(`registry.k8s.io/${name}`)?.env?.['GOGC']
+  expect(['etcd', 'kube-apiserver', 'coredns/coredns'].map(gogcOf)).toEqual(['18', '18', '50'])
+})

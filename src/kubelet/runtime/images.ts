@@ -39,9 +39,16 @@ const FRUGAL = { GOGC: '50', GOMAXPROCS: '1' }
 
 /**
  * Makes etcd and the control plane collect garbage when their heap has grown by 40 %, and not only when it has doubled.
- * Unlike GOMEMLIMIT, this stays cheap if a learner fills the cluster with objects.
+ * Unlike GOMEMLIMIT, this stays cheap if a learner fills the cluster with objects. docs/measurements.md compares other
+ * values.
  */
-const SMALL_HEAP = { GOGC: '40' }
+const DEFAULT_GOGC = 40
+
+/**
+ * Returns how many threads may run the Go code of etcd or a component of the control plane. With one, a program does not
+ * wake a second thread for each message. Only an API server has enough work for two.
+ */
+const threadsOf = (name: string): number => (name === 'kube-apiserver' ? 2 : 1)
 
 /** Programs of Knative Serving. Each of them has an image of its own. */
 const KNATIVE = ['activator', 'autoscaler', 'autoscaler-hpa', 'controller', 'webhook'] as const
@@ -66,15 +73,16 @@ const OF_SOME_LABS: Readonly<Record<string, Omit<Program, 'entrypoint'> & { prog
 export function knownImages(
   programs = HALAB_BIN,
   isInstalled: (program: string) => boolean = () => true,
+  gogc = DEFAULT_GOGC,
 ): ImageTable {
   const table = new Map<string, Program>([
-    ['registry.k8s.io/etcd', installedProgram('etcd')],
+    ['registry.k8s.io/etcd', installedProgram('etcd', gogc)],
     ['halab.dev/web', { entrypoint: [`${programs}/halab-web`], args: [] }],
     // This image is for `kubectl debug`. It offers the programs in the node's /usr, like an image full of tools.
     ['halab.dev/shell', { entrypoint: [], args: ['bash'] }],
     ...CONTROL_PLANE.map((name): [string, Program] => [
       `registry.k8s.io/${name}`,
-      installedProgram(name),
+      installedProgram(name, gogc),
     ]),
     ...Object.entries(OF_SOME_LABS)
       .filter(([, { program }]) => isInstalled(program))
@@ -86,7 +94,7 @@ export function knownImages(
   const previous = new Map(
     CONTROL_PLANE.map((name): [string, Program] => [
       `registry.k8s.io/${name}:v${PREVIOUS.version}`,
-      installedProgram(name, `${PREVIOUS_BIN}/${name}`),
+      installedProgram(name, gogc, `${PREVIOUS_BIN}/${name}`),
     ]),
   )
   const linkerd = linkerdImages(programs)
@@ -99,11 +107,11 @@ export function knownImages(
 }
 
 /** A program that its image has in /usr/local/bin, as the images of Kubernetes and etcd do. */
-function installedProgram(name: string, onNode: string = name): Program {
+function installedProgram(name: string, gogc: number, onNode: string = name): Program {
   return {
     entrypoint: [onNode],
     args: [],
-    env: SMALL_HEAP,
+    env: { GOGC: String(gogc), GOMAXPROCS: String(threadsOf(name)) },
     aliases: [name, `/usr/local/bin/${name}`],
   }
 }
