@@ -19,6 +19,8 @@ const ALL = [
   'history',
   'timeline',
   'page',
+  'verdict',
+  'swap',
   'class',
   'queue',
   'kind',

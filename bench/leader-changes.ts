@@ -1,5 +1,6 @@
-/** Counts in the evidence of a running lab how often a leader has changed since the lab became ready. */
+/** Counts in the evidence of a running lab how often a leader has changed since the lab last entered a state. */
 import { connectRun } from '../src/engines/runs.ts'
+import type { LabState } from '../src/wire/evidence.ts'
 
 export interface LeaderChanges {
   /** How often a Lease got another holder. */
@@ -8,12 +9,15 @@ export interface LeaderChanges {
   readonly etcd: number
 }
 
-export async function leaderChanges(name: string): Promise<LeaderChanges> {
+export async function leaderChanges(
+  name: string,
+  since: LabState = 'ready',
+): Promise<LeaderChanges> {
   const holders = new Map<string, string>()
   let [leases, etcd, term] = [0, 0, 0]
   for await (const line of (await connectRun(name)).evidence({})) {
     // A lab that was prepared is ready a second time, when its learner gets it.
-    if (line.kind === 'lab' && line.state === 'ready' && !line.stage) [leases, etcd] = [0, 0]
+    if (line.kind === 'lab' && line.state === since && !line.stage) [leases, etcd] = [0, 0]
     if (line.kind === 'lease' && line.holder !== '') {
       const key = `${line.namespace}/${line.name}`
       if ((holders.get(key) ?? line.holder) !== line.holder) leases += 1

@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import WebSocket from 'ws'
 import { pause } from '../src/polling.ts'
 import { connectTerminal } from '../src/terminal/node-client.ts'
-import type { TerminalSummary } from '../src/wire/agent-api.ts'
+import type { AgentEvent, TerminalSummary } from '../src/wire/agent-api.ts'
 import { agentSocketUrl, type AgentClient } from '../src/wire/agent-client.ts'
 import { TERMINAL_PROTOCOL } from '../src/wire/terminal.ts'
 
@@ -13,11 +13,16 @@ const KEY_EVERY_MS = 100
 const PROMPT_MS = 2000
 
 /** Follows the events of a lab until the result is disposed of. The lab then probes at its full rate. */
-export async function watch(lab: AgentClient, signal: AbortSignal): Promise<Disposable> {
+export async function watch(
+  lab: AgentClient,
+  signal: AbortSignal,
+  onEvent?: (event: AgentEvent) => void,
+): Promise<Disposable> {
   const url = agentSocketUrl(lab.socketPath, '/v1/events')
   const socket = new WebSocket(url, { headers: { 'x-halab-client': 'page' } })
   // The connection breaks when the lab is ended.
   socket.on('error', () => undefined)
+  socket.on('message', (text: Buffer) => onEvent?.(JSON.parse(text.toString()) as AgentEvent))
   await once(socket, 'open', { signal })
   return { [Symbol.dispose]: () => socket.terminate() }
 }

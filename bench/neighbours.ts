@@ -3,14 +3,11 @@
  * from a key to its echo in a terminal, before and during this.
  */
 import { setTimeout as delay } from 'node:timers/promises'
-import { launchRun } from '../src/engines/launch.ts'
-import { poll } from '../src/polling.ts'
-import type { AgentClient } from '../src/wire/agent-client.ts'
-import type { RunSummary } from '../src/wire/lab.ts'
 import { echoes } from './learner.ts'
 import { ownLabs } from './own-labs.ts'
 import { printTable } from './print-table.ts'
 import { quantile } from './quantile.ts'
+import { startInClass } from './start-in-class.ts'
 
 const LAB = 'single-control-plane'
 /**
@@ -37,8 +34,8 @@ rm -f /var/filler`
 
 await using labs = await ownLabs()
 Object.assign(process.env, labs.env)
-const agent = await start('quiet')
-await start('noisy')
+const agent = await startInClass(LAB, 'quiet')
+await startInClass(LAB, 'noisy')
 const rows: string[][] = [row('nothing', await echoes(agent))]
 for (const session of ['', 'setsid'] as const) {
   const cases = { '': 'processes in one session', setsid: 'each process in its own session' }
@@ -50,14 +47,6 @@ for (const session of ['', 'setsid'] as const) {
   await over
 }
 printTable(['in the noisy lab', 'median of the echo in the other lab', 'p95'], ...rows)
-
-/** Starts a lab as the server does for a class, and waits until it is ready. */
-async function start(name: string): Promise<AgentClient> {
-  const lab = await launchRun({ lab: LAB, name, programs: [], inClass: true })
-  const state = async () => (await lab.get<RunSummary>('/v1/run')).state
-  await poll(state, (each) => each === 'ready', { everyMs: 500, timeoutMs: 180_000 })
-  return lab
-}
 
 function row(name: string, times: readonly number[]): string[] {
   return [name, ...[0.5, 0.95].map((share) => `${quantile(times, share).toFixed(1)} ms`)]
