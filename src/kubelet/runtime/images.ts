@@ -38,11 +38,14 @@ export const CONTROL_PLANE = [
 const FRUGAL = { GOGC: '50', GOMAXPROCS: '1' }
 
 /**
- * Makes etcd and the control plane collect garbage when their heap has grown by 40 %, and not only when it has doubled.
+ * Makes etcd and the control plane collect garbage when their heap has grown by 30 %, and not only when it has doubled.
  * Unlike GOMEMLIMIT, this stays cheap if a learner fills the cluster with objects. docs/measurements.md compares other
  * values.
  */
-const DEFAULT_GOGC = 40
+const DEFAULT_GOGC = 30
+
+/** Stops Go from sampling allocations for heap profiles. Its table of samples takes about 1.5 MB in each process. */
+const NO_HEAP_PROFILE = { GODEBUG: 'memprofilerate=0' }
 
 /**
  * Returns how many threads may run the Go code of etcd or a component of the control plane. With one, a program does not
@@ -111,7 +114,7 @@ function installedProgram(name: string, gogc: number, onNode: string = name): Pr
   return {
     entrypoint: [onNode],
     args: [],
-    env: { GOGC: String(gogc), GOMAXPROCS: String(threadsOf(name)) },
+    env: { GOGC: String(gogc), GOMAXPROCS: String(threadsOf(name)), ...NO_HEAP_PROFILE },
     aliases: [name, `/usr/local/bin/${name}`],
   }
 }
