@@ -6,12 +6,12 @@ export const CHECK_LIMIT_MS = 5_000
 export const HOLD_LIMIT_MS = 1_000
 
 /**
- * How long a lab may take from `up` or a reset until it is ready. The engine `kind` needs a minute to create a cluster,
- * and several minutes if the machine is busy.
+ * How long a lab may take from `up` or a reset until it is ready. On a busy machine, a boot and a set-up may take
+ * three minutes each. The engine `kind` needs a minute to create a cluster, and several minutes if the machine is busy.
  */
 export const READY_LIMIT_MS: Readonly<Record<EngineName, number>> = {
-  namespaces: 120_000,
-  pods: 120_000,
+  namespaces: 360_000,
+  pods: 360_000,
   kind: 480_000,
 }
 /** How long the tasks of an untouched lab must continue to fail; they are graded every second. */
