@@ -78,6 +78,7 @@ function checkOf(status: string, result: string): Pick<BalancerObservation, 'che
   return check ? { check } : {}
 }
 
+/** Throws unless the answer is complete. HAProxy ends each answer with an empty line. */
 function ask(path: string, question: string): Promise<string> {
   return new Promise((resolve, reject) => {
     const socket = connect(path)
@@ -91,7 +92,8 @@ function ask(path: string, question: string): Promise<string> {
     socket.once('error', reject)
     socket.once('close', () => {
       clearTimeout(deadline)
-      resolve(text)
+      if (text === '\n' || text.endsWith('\n\n')) resolve(text)
+      else reject(new Error('the answer is incomplete'))
     })
     socket.write(`${question}\n`)
   })

@@ -15,6 +15,7 @@ api,cp-3,DOWN,10.0.0.3:6443
 api,cp-4,UP 1/2,10.0.0.4:6443
 a;shutdown frontend b,cp-5,UP,10.0.0.5:6443
 web,w-1,UP,10.0.0.6:80
+
 `
 
 /** Starts a stand-in for HAProxy's socket. `turn` runs the repeated work once, at the given pace. */

@@ -1,0 +1,44 @@
+import { once } from 'node:events'
+import { mkdtemp, rm } from 'node:fs/promises'
+import { createServer } from 'node:net'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
+import type { Cluster, Node } from '../../engines/types.ts'
+import { askHaproxy, switchChecks } from './haproxy.ts'
+
+const HEAD = '# pxname,svname,status\n'
+const TABLE = `${HEAD}api,cp-1,UP\napi,cp-2,DOWN\n\n`
+const cluster = { nodes: new Map() } as unknown as Cluster
+
+/** Returns a node whose HAProxy sends `answer`, and then closes the connection. */
+async function answering(answer: string): Promise<Node> {
+  const folder = await mkdtemp(join(tmpdir(), 'hl-haproxy-'))
+  onTestFinished(() => rm(folder, { recursive: true }))
+  const path = join(folder, 'admin.sock')
+  const server = createServer((socket) => socket.once('data', () => socket.end(answer)))
+  await once(server.listen(path), 'listening')
+  onTestFinished(() => void server.close())
+  return { name: 'lb-1', path: () => path } as unknown as Node
+}
+
+test('a complete table is read, even if it has no servers', async () => {
+  expect(await askHaproxy(await answering(TABLE), cluster)).toMatchObject([
+    { server: 'cp-1', up: true },
+    { server: 'cp-2', up: false },
+  ])
+  expect(await askHaproxy(await answering(`${HEAD}\n`), cluster)).toEqual([])
+})
+
+test('a table that is cut off is refused, so its missing servers do not count as removed', async () => {
+  for (let length = 0; length < TABLE.length; length++) {
+    const node = await answering(TABLE.slice(0, length))
+    await expect(askHaproxy(node, cluster)).rejects.toThrow('incomplete')
+  }
+})
+
+test('health checks do not count as switched on if HAProxy has not answered', async () => {
+  await expect(switchChecks(await answering(''), ['api/cp-1'], 'enable')).rejects.toThrow(
+    'incomplete',
+  )
+})
