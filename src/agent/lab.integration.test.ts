@@ -75,11 +75,13 @@ test('a lab at rest is probed less often without a gap, and once more just befor
     (await lines()).flatMap((line) =>
       line.kind === 'api' && line.target === 'cp-3' && line.op === 'readyz' ? [line] : [],
     )
+  const isAtRest = () => agentClient(agent.socketPath).get<boolean>('/v1/at-rest?glance')
   const slow = await eventually(
     'probes at the slow rate',
     async () => {
       // The author gate asks for verdicts in this way, so that it also tests a lab at rest.
       await agentClient(agent.socketPath).get('/v1/results?glance')
+      if (!(await isAtRest())) return undefined
       return (await readyz()).find((line) => line.slow && line.ok)
     },
     180_000,
@@ -93,6 +95,7 @@ test('a lab at rest is probed less often without a gap, and once more just befor
   const failed = await eventually('a failed probe', async () =>
     (await readyz()).find(({ n, ok }) => n > slow.n && !ok),
   )
+  expect(await isAtRest()).toBe(false)
   // HAProxy's checks were off at rest. The evidence must not show that, and they must be on again.
   const balancer = async () =>
     (await lines()).flatMap((line) =>

@@ -79,6 +79,8 @@ export interface Lab {
    * that need a running lab call this first.
    */
   awake(): Promise<void>
+  /** Whether the lab is probed at the slow rate. */
+  readonly isAtRest: boolean
   /** Claims a prewarmed lab for a learner and resumes it. Throws `not-kept`. */
   claim(): void
   /**
@@ -207,7 +209,7 @@ class RunningLab implements Lab {
         ...(this.pool && { pool: this.pool.summary }),
       }),
       measure: () => this.booted?.cluster.memoryBytes(),
-      isAtRest: () => this.#pace.isSlow,
+      isAtRest: () => this.isAtRest,
       tell: (summary) => this.#events.publish({ type: 'run', run: summary }),
       keep: (summary) => this.#archive.keepRun(summary),
     })
@@ -269,7 +271,7 @@ class RunningLab implements Lab {
             log: this.log,
             reach: (name) => this.#status.reach(name),
             isBooted: () => this.booted !== undefined,
-            isAtRest: () => this.#pace.isSlow,
+            isAtRest: () => this.isAtRest,
             powerOn: (node) => void rootPower.endReboot(node),
           }),
           changePower: rootPower.change,
@@ -395,6 +397,10 @@ class RunningLab implements Lab {
       map: () => this.map(),
       renewalMs: 1000 * { ...DEFAULT_TIMERS, ...this.spec.timers }.retryPeriodSeconds,
     })
+  }
+
+  get isAtRest(): boolean {
+    return this.#pace.isSlow
   }
 
   #idleness(): Idleness {

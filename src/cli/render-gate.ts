@@ -12,7 +12,8 @@ export function renderRow(row: GateRow, out: Output): string {
   const came = ok
     ? code
     : `expected ${expected}, got ${got} (${code})${seed === null ? '' : `, seed ${seed}`}`
-  const name = round > 1 ? `${run} (round ${round})` : run
+  const rest = row.atRest === undefined ? '' : `, ${row.atRest ? 'after a rest' : 'without a rest'}`
+  const name = round > 1 ? `${run} (round ${round}${rest})` : run
   const time = row.kept === undefined ? duration(row.ms) : `${duration(row.ms)}, kept`
   const head = table([[mark, lab, name, time, came]])
   return ok || !message ? head : `${head}\n   ${message.trim().replaceAll('\n', '\n   ')}`
@@ -42,9 +43,20 @@ export function renderGate(rows: readonly GateRow[], tookMs: number, out: Output
     '',
     table([heading, ...lines, line('all', rows)]),
     ...(flaked.length > 0 ? ['', table([['LAB', 'RUN', 'FLAKED'], ...flaked])] : []),
+    ...withoutRest(rows),
     '',
     `${rows.length} runs${keptText}; took ${duration(tookMs)}`,
   ].join('\n')
+}
+
+function withoutRest(rows: readonly GateRow[]): string[] {
+  const labs = new Set(rows.filter(({ atRest }) => atRest === false).map(({ lab }) => lab))
+  if (labs.size === 0) return []
+  return [
+    '',
+    `These labs did not come to rest before their solution: ${[...labs].join(', ')}.`,
+    'That is normal if a lab begins with a fault or without a cluster. Otherwise, verify it again on an idle machine.',
+  ]
 }
 
 function line(name: string, rows: readonly GateRow[]): string[] {

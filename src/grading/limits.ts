@@ -16,8 +16,10 @@ export const READY_LIMIT_MS: Readonly<Record<EngineName, number>> = {
 }
 /** How long the tasks of an untouched lab must continue to fail; they are graded every second. */
 export const UNTOUCHED_WATCH_MS = 4_000
-/** How long the author gate leaves a lab alone so that it comes to rest, and writes evidence at the slow rate. */
-export const COME_TO_REST_MS = 30_000
+/** How long the author gate waits for a lab to come to rest. That needs 20 s in which nothing happens. */
+export const REST_LIMIT_MS = 60_000
+/** How long a lab must have been at rest before a solution begins: the time between two of its rarest probes. */
+export const REST_WATCH_MS = 10_000
 /** How long the author gate waits for all tasks to pass once the solution has ended. */
 export const SOLUTION_SETTLE_LIMIT_MS = 30_000
 /** How long the author gate waits for the reason code of a wrong attempt. This limit is documented in docs/labs.md. */

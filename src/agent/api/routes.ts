@@ -47,6 +47,7 @@ const faultBody = z.strictObject({
 export const routes: readonly Route[] = [
   route('GET', '/v1/run', BOTH, ({ lab }) => lab.summary()),
   route('GET', '/v1/results', BOTH, ({ lab }) => lab.grading.results()),
+  route('GET', '/v1/at-rest', HOST, ({ lab }) => lab.isAtRest),
   route('GET', '/v1/map', BOTH, ({ lab }) => lab.map()),
   route('POST', '/v1/check', BOTH, async ({ lab, body }) => {
     const { tasks } = parse(checkBody, body)

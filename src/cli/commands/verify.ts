@@ -179,6 +179,9 @@ async function commit(course: string): Promise<string> {
   )
 }
 
-function contractRow({ lab, run, expected, got, code, ms, round, seed }: GateRow, repeat: number) {
-  return { lab, run, expected, got, code, ms, ...(repeat > 1 && { round }), seed }
+function contractRow(
+  { lab, run, expected, got, code, ms, round, seed, atRest }: GateRow,
+  repeat: number,
+) {
+  return { lab, run, expected, got, code, ms, ...(repeat > 1 && { round }), seed, atRest }
 }

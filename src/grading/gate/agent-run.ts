@@ -32,6 +32,7 @@ export async function gateRun(agent: AgentClient, signal: AbortSignal): Promise<
     name,
     seed,
     results: () => agent.get<Results>('/v1/results?glance'),
+    isAtRest: () => agent.get<boolean>('/v1/at-rest?glance'),
     script: (source, limitMs) => runScript(agent, source, limitMs, signal),
     cut: () => agent.post('/v1/cut'),
     async reset() {

@@ -15,6 +15,8 @@ export interface GateRun extends AsyncDisposable {
   readonly seed: number
   /** The present verdicts; does not count as an attempt, and does not keep the lab from coming to rest. */
   results(): Promise<Results>
+  /** Whether the lab is probed at the slow rate. Asking does not wake it. */
+  isAtRest(): Promise<boolean>
   /** Runs a script on the workstation as the learner, with `bash -euo pipefail`. */
   script(source: string, limitMs: number): Promise<ScriptEnd>
   /** Returns the lab to its start state, and waits until it is ready again. */

@@ -6,8 +6,9 @@ import type { TaskResult } from '../../wire/results.ts'
 import {
   BLINDED_LIMIT_MS,
   BLINDED_WATCH_MS,
-  COME_TO_REST_MS,
   GATE_POLL_MS,
+  REST_LIMIT_MS,
+  REST_WATCH_MS,
   SCRIPT_LIMIT_MS,
   SOLUTION_SETTLE_LIMIT_MS,
   UNTOUCHED_WATCH_MS,
@@ -29,6 +30,8 @@ export interface Outcome {
   readonly code: string
   /** What a person needs to find the cause; empty if the result was as expected. */
   readonly message: string
+  /** Whether the lab was at rest when the solution began. Only set if the gate has waited for that. */
+  readonly atRest?: boolean
 }
 
 /** The result that a trial must have. Reports show it even if the trial could not be run. */
@@ -47,9 +50,10 @@ export async function tryOut(
   switch (trial.kind) {
     case 'untouched':
       return { expected, ...(await untouched(run, signal)) }
-    case 'solution':
-      if (trial.afterRest) await pause(COME_TO_REST_MS, signal)
-      return { expected, ...(await solution(lab, run, signal)) }
+    case 'solution': {
+      const rest = trial.afterRest && { atRest: await comesToRest(run, signal) }
+      return { expected, ...rest, ...(await solution(lab, run, signal)) }
+    }
     case 'blinded':
       return { expected, ...(await blinded(run, signal)) }
     case 'wrong':
@@ -68,6 +72,18 @@ async function untouched(run: GateRun, signal: AbortSignal): Promise<Came> {
     odd = (await run.results()).tasks.filter(({ status }) => status !== 'fail')
   }
   return summary(odd, 'fail')
+}
+
+/** Waits until the lab has been at rest for a while. Returns false if it stays busy, as a lab that begins broken does. */
+async function comesToRest(run: GateRun, signal: AbortSignal): Promise<boolean> {
+  const began = performance.now()
+  let lastBusy = began
+  while (lastBusy - began < REST_LIMIT_MS) {
+    if (!(await run.isAtRest())) lastBusy = performance.now()
+    else if (performance.now() - lastBusy >= REST_WATCH_MS) return true
+    await pause(GATE_POLL_MS, signal)
+  }
+  return false
 }
 
 async function solution(lab: LoadedLab, run: GateRun, signal: AbortSignal): Promise<Came> {

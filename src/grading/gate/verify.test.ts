@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import type { Results, TaskStatus } from '../../wire/results.ts'
 import { defineLab } from '../labs/load.ts'
-import { COME_TO_REST_MS } from '../limits.ts'
+import { REST_LIMIT_MS, REST_WATCH_MS } from '../limits.ts'
 import { wrongAttemptsOf } from './attempts.ts'
 import { flakes } from './flakes.ts'
 import { junit } from './junit.ts'
@@ -74,6 +74,7 @@ function fakeRun(says: Readonly<Record<string, readonly Says[]>>, labs: FakeLabs
       looks += 1
       return { tasks: [{ id: 'task', message: 'seen', ...now }] } as unknown as Results
     },
+    isAtRest: async () => true,
     async script(source) {
       from(source.split('\n').at(-1) ?? '')
       return { exitCode: source.includes('exit 1') ? 1 : 0, output: 'printed' }
@@ -233,9 +234,28 @@ describe('the author gate', () => {
       [true, false, true].map((afterRest) => ({ afterRest })),
     )
     const { all } = await gate({ solve: [PASS] }, { rounds: 2 })
-    expect(all.at(-1)).toMatchObject({ run: 'solution', round: 2, ok: true })
-    expect(all.at(-1)?.ms).toBeGreaterThanOrEqual(COME_TO_REST_MS)
+    expect(all.filter((row) => 'atRest' in row)).toMatchObject([
+      { run: 'solution', round: 2, ok: true, atRest: true },
+    ])
   })
+
+  it.each([
+    ['rests late', (ms: number) => ms > 55_000, true, 55_000 + REST_WATCH_MS],
+    ['wakes once', (ms: number) => ms < 5_000 || ms > 25_000, true, 25_000 + REST_WATCH_MS],
+    ['never rests', () => false, false, REST_LIMIT_MS],
+  ])(
+    'waits for a lab that %s, and reports whether it was at rest',
+    async (_, restsAt, atRest, waitMs) => {
+      const start = async (): Promise<GateRun> => {
+        const began = performance.now()
+        const run = fakeRun({ solve: [PASS], cut: [BLIND] }, { started: 0, ended: 0, resets: 0 })
+        return { ...run, isAtRest: async () => restsAt(performance.now() - began) }
+      }
+      const { all } = await gate({}, { start, rounds: 2 })
+      expect(all.at(-1)).toMatchObject({ ok: true, atRest })
+      expect(all.at(-1)?.ms).toBeGreaterThanOrEqual(waitMs)
+    },
+  )
 })
 
 describe('a sample', () => {
