@@ -22,10 +22,14 @@ backend workers
 ${WORKERS.map((name) => `    server ${name} ${name}:30080\n`).join('')}`
 
 export async function setup(context: SetupContext): Promise<void> {
-  const { apply, exec } = context
+  const { apply, exec, until } = context
   await apply('web.yaml')
   await exec('workstation', ['kubectl', 'create', 'namespace', ORDERS])
   await weakenBalancers(context)
+  await until('the API behind the load balancer', async () => {
+    await exec('workstation', ['kubectl', 'get', '--raw', '/readyz'])
+    return true
+  })
   await exec('workstation', ['kubectl', 'rollout', 'status', 'deployment/web', '--timeout=60s'])
   const retry = ['--retry', '60', '--retry-delay', '1', '--retry-all-errors', '--max-time', '2']
   await exec('workstation', ['curl', '-sSf', ...retry, 'http://lb/'])
