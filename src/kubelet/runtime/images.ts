@@ -38,11 +38,11 @@ export const CONTROL_PLANE = [
 const FRUGAL = { GOGC: '50', GOMAXPROCS: '1' }
 
 /**
- * Makes etcd and the control plane collect garbage when their heap has grown by 30 %, and not only when it has doubled.
+ * Makes etcd and the control plane collect garbage when their heap has grown by 20 %, and not only when it has doubled.
  * Unlike GOMEMLIMIT, this stays cheap if a learner fills the cluster with objects. docs/measurements.md compares other
  * values.
  */
-const DEFAULT_GOGC = 30
+const DEFAULT_GOGC = 20
 
 /** Stops Go from sampling allocations for heap profiles. Its table of samples takes about 1.5 MB in each process. */
 const NO_HEAP_PROFILE = { GODEBUG: 'memprofilerate=0' }
