@@ -38,7 +38,7 @@ test('the agent does not load the large packages that only some labs need', asyn
   const script = `
     const { registerHooks } = await import('node:module')
     registerHooks({ load: (url, context, next) => (console.log(url), next(url, context)) })
-    await import('./lab.ts')
+    await import('./open-lab.ts')
     await import('./api/server.ts')`
   const { stdout } = await promisify(execFile)(
     process.execPath,

@@ -26,7 +26,7 @@ process.exit(0)
 
 async function lab(labRun: RunFile & { lab: string }): Promise<void> {
   const files = beginFiles()
-  const { openLab } = await import('./lab.ts')
+  const { openLab } = await import('./open-lab.ts')
   const { serveApi } = await import('./api/server.ts')
   await mkdir(paths.learnerSockets, { recursive: true })
   const opened = await openLab(labRun, files)
@@ -64,7 +64,7 @@ async function prepare({ prepares = [], programs = [] }: RunFile): Promise<void>
       const { loadLabs } = await import('../grading/labs/load.ts')
       await Promise.all([
         makeFiles(),
-        import('./lab.ts'),
+        import('./open-lab.ts'),
         import('./api/server.ts'),
         import('./boot/empty/index.ts'),
         import('../kubelet/cri/index.ts'),

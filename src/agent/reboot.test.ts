@@ -65,7 +65,7 @@ beforeEach(async () => {
   await symlink(checkoutDir, join(folder, 'app'))
   vi.stubEnv('HALAB_L_BASE', folder)
   vi.resetModules()
-  const { openLab } = await import('./lab.ts')
+  const { openLab } = await import('./open-lab.ts')
   const run = { name: 'mine', lab: 'tour', engine: 'kind', seed: 1, goldenKey: '' } as const
   const began = { startedAt: new Date().toISOString(), beganNs: String(process.hrtime.bigint()) }
   lab = await openLab({ ...run, ...began }, NO_FILES)

@@ -1,0 +1,47 @@
+/** Loads the definition and the grader of a run's lab, opens its evidence, and starts the lab. */
+import { layout } from '../cluster/layout.ts'
+import { COURSE_COPY } from '../engines/course-copy.ts'
+import { paths } from '../engines/namespaces/paths.ts'
+import type { RunFile } from '../engines/runs.ts'
+import { createGradingSession, loadLab } from '../grading/index.ts'
+import { booterOf } from './boot/by-engine.ts'
+import type { FilesMaker } from './boot/cluster-files.ts'
+import { labClock } from './clock.ts'
+import { readEarlierPod } from './earlier-pod.ts'
+import { openEvidenceLog } from './evidence-log.ts'
+import type { Lab } from './lab.ts'
+import { RunningLab } from './running-lab.ts'
+
+/**
+ * Opens the lab of a run and begins to boot it. `files`: the thread that creates the cluster's files. The caller starts
+ * this thread, so that it can work while this module is still being imported.
+ */
+export async function openLab(run: RunFile & { lab: string }, files: FilesMaker): Promise<Lab> {
+  const clock = labClock(BigInt(run.beganNs))
+  const course = run.course === undefined ? paths.app : `${paths.run}/${COURSE_COPY}`
+  const { spec, grader } = await loadLab(course, run.lab)
+  // Keep a copy of the golden snapshot for resets, because the cache may be emptied while the lab is running.
+  await booterOf(run.engine).keep(run.goldenKey)
+  const earlier = run.earlier && (await readEarlierPod(paths.archive, spec.tasks))
+  const log = openEvidenceLog(`${paths.archive}/evidence.jsonl`, clock, earlier?.log)
+  const nodes = layout(spec.topology)
+  const folder = `${course}/labs/${spec.id}`
+  const lab = new RunningLab({ run, spec, folder, clock, log, nodes })
+  lab.grading = createGradingSession({
+    grader,
+    context: {
+      history: lab.history,
+      spec,
+      topology: spec.topology,
+      seed: run.seed,
+      startedAt: run.startedAt,
+      query: lab.query,
+      now: () => Math.round(clock.now()),
+    },
+    run: { name: run.name, engine: run.engine },
+    kept: earlier?.score,
+    record: (observation) => void log.append(observation),
+  })
+  lab.begin(files)
+  return lab
+}
