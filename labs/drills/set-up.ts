@@ -17,8 +17,8 @@ export async function setup(context: SetupContext): Promise<void> {
   const { apply, exec, readFile, unit, writeFile } = context
   const backUp = (node: string, folders: readonly string[]) =>
     exec(node, ['tar', '-cPf', BACKUP, ...folders])
+  await apply('web.yaml')
   await Promise.all([
-    apply('web.yaml'),
     ...BALANCERS.map(async (node) => {
       await writeFile(node, HAPROXY_CONFIG, (await readFile(node, HAPROXY_CONFIG)) + SITE)
       await unit(node, 'reload', 'haproxy')
@@ -28,7 +28,8 @@ export async function setup(context: SetupContext): Promise<void> {
       backUp(node, ['/etc/kubernetes', '/var/lib/kubelet/pki']),
     ),
   ])
-  await exec('workstation', ['kubectl', 'rollout', 'status', 'deployment/web', '--timeout=60s'])
   const retry = ['--retry', '60', '--retry-delay', '1', '--retry-all-errors', '--max-time', '2']
   await exec('workstation', ['curl', '-sSf', ...retry, 'http://lb/'])
+  // Run kubectl only when the new HAProxy answers, because a connection made during the reload may be reset.
+  await exec('workstation', ['kubectl', 'rollout', 'status', 'deployment/web', '--timeout=60s'])
 }

@@ -19,6 +19,7 @@ spec:
           readinessProbe: { httpGet: { path: /readyz, port: 8080 }, periodSeconds: 1 }
 PATCH
 kubectl patch service web -p '{"spec":{"externalTrafficPolicy":"Local"}}'
+kubectl rollout status deployment/web --timeout=120s
 
 # Both balancers forward to all API servers and to the site, and lb-2 becomes the standby.
 servers='    server cp-1 172.30.0.11:6443\n    server cp-2 172.30.0.12:6443\n    server cp-3 172.30.0.13:6443'
@@ -28,7 +29,6 @@ for node in lb-1 lb-2; do
 done
 ssh lb-2 systemctl enable --now keepalived
 
-kubectl rollout status deployment/web --timeout=120s
 until [ "$(for _ in {1..6}; do curl -sfm 2 http://lb/; done | grep -o 'node w-.' | sort -u | wc -l)" = 2 ]; do sleep 0.5; done
 
 replace_member() {

@@ -176,7 +176,8 @@ async function setup({ apply, exec, readFile, unit, writeFile }: SetupContext): 
   await apply('web.yaml')
   await writeFile('lb-1', CONFIG, (await readFile('lb-1', CONFIG)) + BALANCER)
   await unit('lb-1', 'reload', 'haproxy')
-  await exec('workstation', ['kubectl', 'rollout', 'status', 'deployment/web', '--timeout=60s'])
   const retry = ['--retry', '60', '--retry-delay', '1', '--retry-all-errors', '--max-time', '2']
   await exec('workstation', ['curl', '-sSf', ...retry, 'http://lb/'])
+  // Run kubectl only when the new HAProxy answers, because a connection made during the reload may be reset.
+  await exec('workstation', ['kubectl', 'rollout', 'status', 'deployment/web', '--timeout=60s'])
 }
