@@ -254,4 +254,14 @@ async function floatingAddress(): Promise<void> {
     'the address back at lb-1 alone',
     async () => (await holders()).join() === 'lb-1' || undefined,
   )
+
+  // keepalived keeps running now, so only its check script can make it give up the address.
+  await on('lb-1', 'systemctl', 'stop', 'haproxy')
+  await eventually(
+    'the address at the balancer whose HAProxy runs',
+    async () => (await holders()).join() === 'lb-2' || undefined,
+  )
+  expect(await on('lb-1', 'journalctl', '-u', 'keepalived', '--no-pager')).toContain(
+    'Changing effective priority from 101 to 96',
+  )
 }

@@ -2,7 +2,7 @@
 import type { Topology } from '../../wire/lab.ts'
 import { type AddonsOptions, installAddons } from './addons/index.ts'
 import { refuseServices } from './no-services.ts'
-import { untilReady } from './ready.ts'
+import { untilAddressSettled, untilReady } from './ready.ts'
 
 /**
  * Resolves when the whole cluster is healthy and its addons work. If the learner builds the cluster, there is nothing
@@ -15,6 +15,7 @@ export async function completeBoot(options: AddonsOptions, topology: Topology): 
   addons.catch(() => undefined)
   await booted.complete
   await untilReady(booted, topology, signal)
+  await untilAddressSettled(booted, signal)
   await addons
   await refuseServices(booted, options.addons)
   stage('setup')

@@ -136,5 +136,24 @@ export async function untilReady(
   }
 }
 
+/**
+ * Resolves when only the first of two load balancers has the endpoint's address. The second one may have taken it
+ * during the boot, if it reached an API server sooner. When the address then moves, open connections are reset.
+ */
+export async function untilAddressSettled(
+  { cluster }: BootedCluster,
+  signal: AbortSignal,
+): Promise<void> {
+  const [first, second] = [...cluster.nodes.values()].filter(({ role }) => role === 'load-balancer')
+  if (!first || !second) return
+  const hasAddress = async (node: Node): Promise<boolean> =>
+    (await node.addresses()).includes(ENDPOINT.address)
+  await until(
+    `the endpoint's address on ${first.name}`,
+    async () => (await hasAddress(first)) && !(await hasAddress(second)),
+    { signal, everyMs: LIMITS.lateBootPollMs },
+  )
+}
+
 export const adminClient = (booted: BootedCluster): KubeClient =>
   agentClient(booted, ENDPOINT.address, 'recorder')
