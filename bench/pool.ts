@@ -10,6 +10,7 @@ import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import { WebSocket } from 'ws'
 import { startServer } from '../src/server/index.ts'
+import { prepareServer } from '../src/server/testing/server-process.ts'
 import { listRuns } from '../src/engines/launch.ts'
 import type { AgentEvent } from '../src/wire/agent-api.ts'
 import type { RunSummary } from '../src/wire/lab.ts'
@@ -29,7 +30,9 @@ const SETTLE_SECONDS = 5
 const folder = await mkdtemp(join(tmpdir(), 'hb-'))
 process.env['HALAB_RUNTIME'] = join(folder, 'run')
 process.env['HALAB_STATE'] = join(folder, 'state')
-const server = await startServer({ port: 0, pool: 1 })
+const dist = join(folder, 'dist')
+await prepareServer(folder, lab)
+const server = await startServer({ port: 0, pool: 1, dist })
 const origin = `http://127.0.0.1:${server.port}`
 const cookie = await logIn()
 try {

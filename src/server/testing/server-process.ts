@@ -20,12 +20,15 @@ export interface ServerProcess {
 const MAIN = fileURLToPath(new URL('server-main.ts', import.meta.url))
 
 /** Creates what a server needs: a site, and a folder for the sockets of its labs. Returns the latter. */
-export async function prepareServer(folder: string): Promise<string> {
+export async function prepareServer(folder: string, lab = 'tour'): Promise<string> {
   const labs = join(folder, 'labs')
   await mkdir(labs, { recursive: true })
   await mkdir(join(folder, 'dist'))
   await writeFile(join(folder, 'dist', 'index.html'), 'lesson')
-  await writeFile(join(folder, 'dist', 'course.json'), '[{"id":"start/welcome","lab":"tour"}]')
+  await writeFile(
+    join(folder, 'dist', 'course.json'),
+    JSON.stringify([{ id: 'start/welcome', lab }]),
+  )
   return labs
 }
 
