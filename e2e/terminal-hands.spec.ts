@@ -216,11 +216,13 @@ test('a terminal that is not connected yet says so in its centre', async ({ page
     const { x = 0, y = 0, width = 0, height = 0 } = (await part.boundingBox()) ?? {}
     return [x + width / 2, y + height / 2] as const
   }
-  const [[x, y], [paneX, paneY]] = [
-    await centreOf(banner),
-    await centreOf(page.locator('.terminal-pane')),
-  ]
-  expect(Math.hypot(x - paneX, y - paneY)).toBeLessThan(20)
+  const distance = async (): Promise<number> => {
+    const [x, y] = await centreOf(banner)
+    const [paneX, paneY] = await centreOf(page.locator('.terminal-pane'))
+    return Math.hypot(x - paneX, y - paneY)
+  }
+  // The pane moves when the map above it is drawn, which can fall between the two measurements.
+  await expect.poll(distance).toBeLessThan(20)
 })
 
 async function middle(page: Page) {
