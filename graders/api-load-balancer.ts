@@ -14,6 +14,7 @@ import {
   seconds,
   unanswered,
 } from '../src/grading/index.ts'
+import { haproxyConfig } from './haproxy/config.ts'
 
 const BALANCER = 'lb-1'
 /** How long writes through the balancer may fail, in ms. */
@@ -136,15 +137,19 @@ async function threeServers(context: GraderContext): Promise<Verdict> {
  * A `fail` if HAProxy's health check does not request /readyz. HAProxy reports that it checks over HTTP, but not which
  * path it requests, so the path is read from HAProxy's configuration file.
  */
-async function otherPath({ query, signal }: GraderContext): Promise<Verdict | null> {
-  const config = await query.exec(BALANCER, ['cat', '/etc/haproxy/haproxy.cfg'], signal)
+async function otherPath(context: GraderContext): Promise<Verdict | null> {
+  const config = await haproxyConfig(context, BALANCER)
   if (!config.ok) return unanswered(config)
-  const asks = /^[^#\n]*\bhttp(chk|-check)\b.*\/readyz\b/m.test(config.value.stdout)
-  return asks
+  if (!/\bhttp(chk|-check)\b.*\/readyz\b/.test(config.value.text))
+    return fail(
+      'other-path',
+      `The health check of ${BALANCER} does not request /readyz. Other paths may succeed even while a server is starting or terminating. Request /readyz instead.`,
+    )
+  return config.value.isLoaded
     ? null
     : fail(
-        'other-path',
-        `The health check of ${BALANCER} does not request /readyz. Other paths may succeed even while a server is starting or terminating. Request /readyz instead.`,
+        'not-reloaded',
+        `haproxy.cfg on ${BALANCER} has changed since HAProxy read it. Reload HAProxy.`,
       )
 }
 
@@ -163,6 +168,8 @@ interface Loss {
   readonly ms: number
   /** The change of the rotation that marked the server as down; undefined if there is none. */
   readonly out: RotationChange | undefined
+  /** When the server was ready again, in ms; `Infinity` while it is not. */
+  readonly backMs: number
   readonly evidence: readonly number[]
 }
 
@@ -197,13 +204,19 @@ function lossOf({ history }: GraderContext, server: string, silent: ApiStretch):
     .processes({ node: server, component: 'kube-apiserver' })
     .find(({ exitMs }) => isNear(exitMs))
   const ms = fault?.ms ?? exit?.exitMs ?? silent.from
+  const back = history.api(server, 'readyz').find(({ ok, from }) => ok && from > silent.from)
+  const backMs = back?.from ?? Infinity
   const out = history
     .rotation(BALANCER)
-    .find((change) => change.server === server && !change.up && change.ms >= ms)
+    .find(
+      (change) =>
+        change.server === server && !change.up && change.ms >= ms && change.ms <= backMs + NEAR_MS,
+    )
   return {
     server,
     ms,
     out,
+    backMs,
     evidence: [
       ...(fault?.evidence ?? exit?.evidence ?? []),
       ...silent.evidence,
@@ -225,7 +238,7 @@ function loseOne(context: GraderContext): Verdict {
   )
 }
 
-function judgeLoss(context: GraderContext, { server, ms, out, evidence }: Loss): Verdict {
+function judgeLoss(context: GraderContext, { server, ms, out, backMs, evidence }: Loss): Verdict {
   const { history } = context
   const short = missing(standingAt(context, ms), serversOf(context))
   if (short) {
@@ -236,7 +249,14 @@ function judgeLoss(context: GraderContext, { server, ms, out, evidence }: Loss):
     )
   }
   const end = ms + WATCH_MS
-  const waited = (out?.ms ?? context.now()) - ms
+  const waited = Math.min(out?.ms ?? context.now(), backMs) - ms
+  if (!out && backMs - ms <= OUT_WITHIN_MS) {
+    return fail(
+      'came-back',
+      `${server} was ready again after ${seconds(backMs - ms)} s, before ${BALANCER} had marked it as down. Lose a server for longer.`,
+      evidence,
+    )
+  }
   if (waited > OUT_WITHIN_MS) {
     return fail(
       'slow-check',

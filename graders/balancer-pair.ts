@@ -13,6 +13,7 @@ import {
   intersection,
   isAtMost,
   judge,
+  listed,
   longestGap,
   pass,
   seconds,
@@ -36,6 +37,10 @@ const WATCH_MS = 15_000
 /** The address of a lost machine may be recorded as gone up to this long before the loss itself, in ms. */
 const TOLD_WITHIN_MS = 2_000
 
+/** A frontend that listens only at the shared address cannot be asked while the other balancer has that address. */
+const ASK_FRONTEND =
+  'curl -sk -m 2 -o /dev/null https://127.0.0.1:6443/readyz || ss -Hltn src 172.30.0.10:6443 | grep -q .'
+
 export const grader = defineGrader({
   lab: 'balancer-pair',
   tasks: {
@@ -45,7 +50,7 @@ export const grader = defineGrader({
   },
 })
 
-function forwarding(context: GraderContext): Verdict {
+async function forwarding(context: GraderContext): Promise<Verdict> {
   const { history, topology } = context
   const servers = Array.from({ length: topology.controlPlanes }, (_, i) => `cp-${i + 1}`)
   const known = new Map(history.rotation(SECOND).map((change) => [change.server, change]))
@@ -63,7 +68,15 @@ function forwarding(context: GraderContext): Verdict {
     )
   }
   if (up.length === servers.length) {
-    return pass(`${SECOND} has ${servers.join(', ')} in rotation.`, evidence)
+    const unchecked = servers.filter((name) => known.get(name)?.check === 'none')
+    if (unchecked.length > 0) {
+      const message = `${SECOND} never checks the health of ${listed(unchecked)}, so it would send clients to a dead server. Give it the health checks of lb-1.`
+      return fail('no-health-check', message, evidence)
+    }
+    return (
+      (await whyUnanswered(context)) ??
+      pass(`${SECOND} has ${servers.join(', ')} in rotation, and checks their health.`, evidence)
+    )
   }
   return up.length === 0
     ? fail(
@@ -76,6 +89,16 @@ function forwarding(context: GraderContext): Verdict {
         `${SECOND} has ${up.join(' and ')} in rotation. Add ${servers.filter((name) => !up.includes(name)).join(' and ')}.`,
         evidence,
       )
+}
+
+async function whyUnanswered({ query }: GraderContext): Promise<Verdict | null> {
+  const asked = await query.exec(SECOND, ['sh', '-c', ASK_FRONTEND])
+  if (!asked.ok) return unanswered(asked)
+  if (asked.value.exitCode === 0) return null
+  return fail(
+    'no-frontend',
+    `${SECOND} has all servers in rotation, but a request to its port 6443 gets no answer. Give it the frontend of lb-1.`,
+  )
 }
 
 /** All periods in which the balancer had the address. `to` is `Infinity` if the balancer still has the address. */
@@ -98,16 +121,19 @@ async function standby(context: GraderContext): Promise<Verdict> {
   const { history } = context
   const now = context.now()
   const since: Interval = { from: history.readyMs ?? now, to: now }
-  const runs = history.processes({ node: SECOND, component: 'keepalived' })
-  const running = runs.map(({ startMs, exitMs }) => ({
-    from: startMs ?? since.from,
-    to: exitMs ?? Infinity,
-  }))
+  const runsOn = (node: string) => history.processes({ node, component: 'keepalived' })
+  const runs = BALANCERS.flatMap(runsOn)
+  const running = BALANCERS.map((node) =>
+    runsOn(node).map(({ startMs, exitMs }) => ({
+      from: startMs ?? since.from,
+      to: exitMs ?? Infinity,
+    })),
+  )
   const [one = [], other = []] = BALANCERS.map((name) => held(context, name))
   const both = intersection([one, other])
   const somebody = clip(union([...one, ...other]), since)
   const alone = complement([...both, ...complement(somebody, since)], since)
-  const good = intersection([alone, running])
+  const good = intersection([alone, ...running])
   const evidence = [...runs.flatMap((run) => run.evidence), ...linesOf(history.claims())]
   const verdict = judge(
     holdsFor(good, ALONE_MS, since, history.gaps('address'), history.pauses()),
@@ -124,10 +150,13 @@ async function standby(context: GraderContext): Promise<Verdict> {
 
   function notStanding(): Verdict {
     const at = { from: now, to: now }
-    if (!running.some(({ to }) => to === Infinity)) {
+    const stopped = BALANCERS.findLast((node) =>
+      runsOn(node).every(({ exitMs }) => exitMs !== null),
+    )
+    if (stopped) {
       return fail(
         'no-keepalived',
-        `keepalived is not running on ${SECOND}. Configure and start it.`,
+        `keepalived is not running on ${stopped}. Configure and start it.`,
         evidence,
       )
     }
@@ -147,7 +176,7 @@ async function standby(context: GraderContext): Promise<Verdict> {
     }
     return fail(
       'settling',
-      `One of the balancers has the address, and keepalived is running on ${SECOND}. This must last for ${seconds(ALONE_MS)} s.`,
+      `One of the balancers has the address, and keepalived is running on both. This must last for ${seconds(ALONE_MS)} s.`,
       evidence,
     )
   }
@@ -157,13 +186,20 @@ async function standby(context: GraderContext): Promise<Verdict> {
  * Checks that keepalived on the second balancer could take over the address. If its configuration is missing or
  * contains another machine's address, keepalived keeps running but never takes over.
  */
-async function inFault({ query, signal }: GraderContext): Promise<Verdict | null> {
+async function inFault(context: GraderContext): Promise<Verdict | null> {
+  const { query, signal } = context
   const argv = ['journalctl', '--unit=keepalived', '--no-pager', '--output=cat']
   const journal = await query.exec(SECOND, argv, signal)
   if (!journal.ok) return unanswered(journal)
   const sinceStart = journal.value.stdout.split('Starting Keepalived').at(-1) ?? ''
   const state = [...sinceStart.matchAll(/Entering (\w+) STATE/g)].at(-1)?.[1]
-  if (state === 'BACKUP' || state === 'MASTER') return null
+  const hasAddress = held(context, SECOND).at(-1)?.to === Infinity
+  if (state === 'BACKUP' || (state === 'MASTER' && hasAddress)) return null
+  if (state === 'MASTER')
+    return fail(
+      'stands-by-for-nothing',
+      `keepalived on ${SECOND} is in the state MASTER, but ${SECOND} does not have the shared address. Compare its virtual_ipaddress with that of lb-1.`,
+    )
   return fail(
     'stands-by-for-nothing',
     `keepalived is running on ${SECOND}, but ${state ? `is in the state ${state}` : 'has no address to take over'}, so it would never take over. Correct its configuration.`,

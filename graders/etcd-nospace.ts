@@ -201,7 +201,7 @@ function writable(context: GraderContext): Verdict {
   if (full.length > 0) {
     return fail(
       'still-full',
-      `The alarm NOSPACE is ${alarmed ? 'on' : 'off'}, and the files of ${full.join(', ')} are as full as before. Compact the history and defragment these members, because otherwise the next large write raises the alarm again.`,
+      `The alarm NOSPACE is ${alarmed ? 'on' : 'off'}, and the files of ${full.join(', ')} are as full as before. Compact the history and defragment these members.`,
       evidence,
     )
   }

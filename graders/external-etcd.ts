@@ -134,9 +134,13 @@ function serversSurvive(context: GraderContext): Verdict {
 
 function bothLost(context: GraderContext): Verdict {
   const lostMembers = losses(context, MEMBERS)
-  const quorumLost = lostMembers.find((a) =>
-    lostMembers.some((b) => b.node !== a.node && b.from < a.to && a.from < b.to),
-  )
+  const twoLostIn = (window: Interval): Loss | undefined =>
+    lostMembers.find((a) =>
+      lostMembers.some(
+        (b) =>
+          b.node !== a.node && intersection([[a], [b], [window]]).some((all) => lengthOf(all) > 0),
+      ),
+    )
   let worst: Verdict | null = null
   for (const both of together(context)) {
     const { server, member } = both
@@ -148,6 +152,7 @@ function bothLost(context: GraderContext): Verdict {
     const evidence = [...server.evidence, ...member.evidence]
     const names = `${server.node} and ${member.node}`
     if (longestMs > FAILOVER_MS) {
+      const quorumLost = twoLostIn(window)
       worst = quorumLost
         ? fail(
             'two-members-lost',
@@ -175,6 +180,7 @@ function bothLost(context: GraderContext): Verdict {
   const blind = unobservable(context, ['api'])
   if (worst) return blind ?? worst
   if (blind) return blind
+  const quorumLost = twoLostIn({ from: 0, to: context.now() })
   if (quorumLost) {
     return fail(
       'two-members-lost',

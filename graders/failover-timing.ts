@@ -88,7 +88,7 @@ async function workResumes(context: GraderContext): Promise<Verdict> {
   return found.value.metadata.generation > 1
     ? fail(
         'scaled-while-acting',
-        'The Deployment named web was changed while a controller manager was leading. Scale it up while there is no leader.',
+        'The Deployment named web was changed, but no scale-up was seen waiting for a controller manager. Scale it up while there is no leader.',
       )
     : fail(
         'not-scaled',

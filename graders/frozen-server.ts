@@ -13,7 +13,9 @@ import {
   numberOf,
   pass,
   seconds,
+  unanswered,
 } from '../src/grading/index.ts'
+import { haproxyConfig } from './haproxy/config.ts'
 
 const BALANCER = 'lb-1'
 const SERVER = 'kube-apiserver'
@@ -156,7 +158,7 @@ function sessionsHang(context: GraderContext): Verdict {
   return judged.find(({ status }) => status === 'pass') ?? judged.at(-1) ?? notFrozen(context)
 }
 
-function sessionsCut(context: GraderContext): Verdict {
+async function sessionsCut(context: GraderContext): Promise<Verdict> {
   const judged = freezes(context).flatMap((freeze): Verdict[] => {
     const sessions = sessionsOn(context, freeze)
     if (!sessions) return []
@@ -185,7 +187,17 @@ function sessionsCut(context: GraderContext): Verdict {
       ),
     ]
   })
-  return judged.find(({ status }) => status === 'pass') ?? judged.at(-1) ?? notFrozen(context)
+  const passed = judged.find(({ status }) => status === 'pass')
+  if (!passed) return judged.at(-1) ?? notFrozen(context)
+  const config = await haproxyConfig(context, BALANCER)
+  if (!config.ok) return unanswered(config)
+  if (config.value.isLoaded && /\bon-marked-down\s+shutdown-sessions\b/.test(config.value.text))
+    return passed
+  return fail(
+    'not-by-the-balancer',
+    `The sessions on the frozen server ended in time, but HAProxy has not loaded a file that tells it to end them. Configure ${BALANCER} to do that by itself, and reload HAProxy.`,
+    passed.evidence,
+  )
 }
 
 function silence(context: GraderContext): Promise<Verdict> {

@@ -26,17 +26,20 @@ function lab() {
   }
 }
 
-it.each([undefined, 'ReplicaSet/still-works-5d9c', 'StatefulSet/still-works', 'Job/still-works'])(
-  'counts a Pod that was started during the lab (owner: %s)',
-  async (owner) => {
-    const { says, starts } = lab()
-    expect(await says()).toBe('fail no-pod-there')
-    starts(12_000, 'still-works', owner, { ready: false })
-    expect(await says()).toBe('fail not-ready-yet')
-    starts(13_000, 'still-works', owner)
-    expect(await says()).toBe('pass ok')
-  },
-)
+it.each([
+  undefined,
+  'ReplicaSet/still-works-5d9c',
+  'StatefulSet/still-works',
+  'DaemonSet/still-works',
+  'Job/still-works',
+])('counts a Pod that was started during the lab (owner: %s)', async (owner) => {
+  const { says, starts } = lab()
+  expect(await says()).toBe('fail no-pod-there')
+  starts(12_000, 'still-works', owner, { ready: false })
+  expect(await says()).toBe('fail not-ready-yet')
+  starts(13_000, 'still-works', owner)
+  expect(await says()).toBe('pass ok')
+})
 
 it.each([
   'ReplicaSet/coredns-76f7',
@@ -47,6 +50,15 @@ it.each([
   const { says, starts } = lab()
   starts(12_000, 'another', owner)
   expect(await says()).toBe('fail no-pod-there')
+})
+
+it('does not count a Pod that was started after a dry run had shown the repair', async () => {
+  const { history, starts } = lab()
+  starts(12_000, 'still-works')
+  const sightings = new Map([['admitted', { from: 11_000, to: 11_200 }]])
+  expect(await judged(grader, 'system-goes-on', { history, sightings })).toBe(
+    'fail injector-was-back',
+  )
 })
 
 it('requires the Pod to start before Pods are created in shop again', async () => {

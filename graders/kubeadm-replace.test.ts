@@ -99,19 +99,22 @@ describe('joined', () => {
 })
 
 describe('survives', () => {
-  it('counts only the time after the election', async () => {
-    const { log, members, check } = lab()
-    expect(await check('survives')).toBe('fail not-replaced')
-    members(2000, ONE, TWO, NEW)
-    log.probe(2000, 20_000, true)
-    expect(await check('survives')).toBe('fail not-tested')
-    log.fault(20_100, 'power-off', 'cp-1', 'begin')
-    log.probe(20_250, 23_000, false)
-    log.probe(23_250, 32_000, true)
-    expect(await check('survives')).toBe('fail still-testing')
-    log.probe(32_250, 34_000, true)
-    expect(await check('survives')).toBe('pass ok')
-  })
+  it.each(['power-off', 'unplug', 'freeze'] as const)(
+    'counts only the time after the election (%s)',
+    async (fault) => {
+      const { log, members, check } = lab()
+      expect(await check('survives')).toBe('fail not-replaced')
+      members(2000, ONE, TWO, NEW)
+      log.probe(2000, 20_000, true)
+      expect(await check('survives')).toBe('fail not-tested')
+      log.fault(20_100, fault, 'cp-1', 'begin')
+      log.probe(20_250, 23_000, false)
+      log.probe(23_250, 32_000, true)
+      expect(await check('survives')).toBe('fail still-testing')
+      log.probe(32_250, 34_000, true)
+      expect(await check('survives')).toBe('pass ok')
+    },
+  )
 
   it.each([
     ['the new node itself', [ONE, TWO, NEW], 'cp-3', 'fail not-tested'],

@@ -18,9 +18,11 @@ import {
   INJECTOR,
   NAMESPACE,
   askControlPlane,
+  hasRoomToSurge,
   isRolledOut,
   isVerdict,
   linesOf,
+  mayBeMissing,
   noNodeFor,
   nodesOf,
   staysApart,
@@ -162,6 +164,19 @@ async function cured(context: GraderContext): Promise<Verdict> {
       'not-rolled-out',
       `The rollout of linkerd-${component} is not finished: it has ready Pods on ${counted(nodesOf(pods).size, 'node')}.`,
     )
+  }
+  for (const [component, deployment] of found.deployments) {
+    const missing = mayBeMissing(deployment)
+    if (missing >= (deployment.spec.replicas ?? 1))
+      return fail(
+        'all-at-once',
+        `The strategy of linkerd-${component} lets an update remove all its Pods at the same time. Let it remove one at a time.`,
+      )
+    if (missing === 0 && !hasRoomToSurge(deployment, context.topology.workers))
+      return fail(
+        'update-blocked',
+        `The strategy of linkerd-${component} lets an update remove no Pod before a new one is ready, and no node is free for a new one. Let it remove one Pod first.`,
+      )
   }
   const ignores = whoIgnores(context, CONFIGURATIONS)
   if (ignores) return ignores

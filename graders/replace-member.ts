@@ -129,14 +129,6 @@ function joinedAsLearner(context: GraderContext): Verdict {
         last.evidence,
       )
     }
-    const address = dead.peerUrls.join()
-    if (fresh.peerUrls.join() !== address) {
-      return fail(
-        'wrong-peer-url',
-        `The new member ${fresh.id} is listed at ${fresh.peerUrls.join()}, but etcd on ${dead.name} listens at ${address}, so the other members cannot reach it.`,
-        last.evidence,
-      )
-    }
     const joined = history
       .members()
       .find(({ members }) => members.some(({ id }) => id === fresh.id))
@@ -148,6 +140,14 @@ function joinedAsLearner(context: GraderContext): Verdict {
         ...(joined?.evidence ?? []),
         ...last.evidence,
       ])
+    }
+    const address = dead.peerUrls.join()
+    if (fresh.peerUrls.join() !== address) {
+      return fail(
+        'wrong-peer-url',
+        `The new member ${fresh.id} is listed at ${fresh.peerUrls.join()}, and has not answered. The member on ${dead.name} had the address ${address}: check the peer URL.`,
+        last.evidence,
+      )
     }
     if (!fresh.learner) {
       return fail(
@@ -233,7 +233,7 @@ function writesWentOn(context: GraderContext): Verdict {
   if (outage.longestMs > WRITES_STOPPED_MS) {
     return fail(
       'writes-stopped',
-      `For ${seconds(outage.longestMs)} s no write succeeded, because the quorum was lost. Reset the lab, and replace the member without stopping another one.`,
+      `For ${seconds(outage.longestMs)} s no write succeeded. Reset the lab, and keep the two living members, the API servers and the balancer running while you replace the dead member.`,
       [],
     )
   }

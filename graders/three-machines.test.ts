@@ -6,19 +6,23 @@ import { grader as external } from './three-machines-external-etcd.ts'
 import { grader as stacked } from './three-machines.ts'
 
 const NODES = ['cp-1', 'cp-2', 'cp-3']
+const MACHINES = [{ name: 'cp-1', role: 'control-plane', address: '172.30.0.11' }] as const
 const WITH_ENDPOINT = 'controlPlaneEndpoint: lb:6443\n'
 
 /** A lab that became ready at 1 s. `world` holds what the grader's queries find. */
 function lab(etcd: 'stacked' | 'external' = 'stacked') {
   const log = createEvidenceLog()
-  const world = { config: '', hasUploaded: true, exitCode: 0 }
+  const world = { config: '', hasUploaded: true, exitCode: 0, stdout: '' }
   const query = {
     async get(path: string) {
       const exists = path.endsWith('kubeadm-config') ? world.config !== '' : world.hasUploaded
-      const value = { data: { ClusterConfiguration: world.config } }
+      const value = {
+        data: { ClusterConfiguration: world.config },
+        spec: { clusterIP: '10.100.0.10' },
+      }
       return exists ? { ok: true, value } : { ok: false, status: 404, reason: 'not found' }
     },
-    exec: async () => ({ ok: true, value: { exitCode: world.exitCode } }),
+    exec: async () => ({ ok: true, value: { exitCode: world.exitCode, stdout: world.stdout } }),
   } as unknown as LiveQuery
   const topology = { controlPlanes: 3, workers: 1, etcd, balancers: 1 } as const
   const note = (ms: number, topic: string, values = {}) =>
@@ -35,7 +39,7 @@ function lab(etcd: 'stacked' | 'external' = 'stacked') {
     },
     says: (task: string) =>
       judged(etcd === 'stacked' ? stacked : external, task, {
-        ...{ history: log.history, query, topology, sightings: new Map() },
+        ...{ history: { ...log.history, machines: () => MACHINES }, query, topology },
       }),
   }
 }
@@ -80,8 +84,7 @@ describe('kubeadm init', () => {
   it.each([
     ['stacked', '', 'fail init-unfinished'],
     ['stacked', 'clusterName: kubernetes\n', 'fail no-endpoint'],
-    ['stacked', 'controlPlaneEndpoint: 172.30.0.11:6443\n', 'fail wrong-endpoint'],
-    ['stacked', 'controlPlaneEndpoint: 172.30.0.10\n', 'pass ok'],
+    ['stacked', 'controlPlaneEndpoint: lb:8443\n', 'fail wrong-endpoint'],
     ['stacked', WITH_ENDPOINT, 'pass ok'],
     ['external', `${WITH_ENDPOINT}etcd:\n  local: {}\n`, 'fail stacked-etcd'],
     ['external', endpoints(1), 'fail etcd-hosts-missing'],
@@ -92,6 +95,23 @@ describe('kubeadm init', () => {
     join(3000, 'cp-1')
     log.probe(3000, 4000, true)
     world.config = config
+    expect(await says('init')).toBe(verdict)
+  })
+
+  it.each([
+    [['172.30.0.10'], 'pass ok'],
+    [['172.30.0.11'], 'fail wrong-endpoint'],
+    [['172.30.0.10', '172.30.0.11'], 'fail wrong-endpoint'],
+    [[], 'fail wrong-endpoint'],
+  ])('with an endpoint whose name resolves to %j: %s', async (addresses, verdict) => {
+    const { log, world, create, join, says } = lab()
+    create(2000)
+    join(3000, 'cp-1')
+    log.probe(3000, 4000, true)
+    world.config = 'controlPlaneEndpoint: k8s-api.example:6443\n'
+    world.stdout = [...addresses, '172.30.0.10']
+      .map((each) => `${each}     STREAM \n${each}     DGRAM\n`)
+      .join('')
     expect(await says('init')).toBe(verdict)
   })
 
@@ -126,13 +146,23 @@ it('says why a machine is not part of the control plane', async () => {
   log.etcd(9500, 10_000, 'cp-3', { leader: 'cp-1', learner: true })
   expect(await says('control-planes')).toBe('fail not-joined')
   log.etcd(10_000, 11_000, 'cp-3', { leader: 'cp-1' })
+  for (const node of NODES) log.start(11_000, `${node}/kube-controller-manager`, 8)
+  expect(await says('control-planes')).toBe('fail component-down')
+  for (const node of NODES) log.start(11_000, `${node}/kube-scheduler`, 9)
   expect(await says('control-planes')).toBe('pass ok')
 })
 
 it('wants DNS on two machines that the worker can reach', async () => {
   const { log, world, create, says } = lab()
   const pod = (uid: string, owner: string, node: string, more = {}) =>
-    log.pod(3000, uid, { namespace: 'kube-system', owner, node, ready: true, ...more })
+    log.pod(3000, uid, {
+      namespace: 'kube-system',
+      name: `${owner.split('/')[1]}-${uid}`,
+      owner,
+      node,
+      ready: true,
+      ...more,
+    })
   create(2000)
   pod('p', 'DaemonSet/kube-proxy', 'cp-1', { ready: false })
   expect(await says('dns')).toBe('fail kube-proxy-down')
@@ -141,13 +171,27 @@ it('wants DNS on two machines that the worker can reach', async () => {
   pod('b', 'ReplicaSet/coredns-2', 'cp-2')
   pod('c', 'ReplicaSet/coredns-2', 'cp-2')
   expect(await says('dns')).toBe('fail one-node')
-  pod('d', 'ReplicaSet/coredns-3', 'cp-3')
+  pod('d', 'DaemonSet/coredns', 'cp-3')
   expect([await says('dns'), await says('worker')]).toEqual(['fail no-worker', 'fail not-joined'])
   log.node(4000, 'w-1', 'True')
   world.exitCode = 1
   expect(await says('dns')).toBe('fail unreachable')
   world.exitCode = 0
-  expect([await says('dns'), await says('worker')]).toEqual(['pass ok', 'pass ok'])
+  expect(await says('dns')).toBe('fail names-unknown')
+  world.stdout = 'kube-dns.kube-system.svc.example.internal.\n'
+  expect(await says('dns')).toBe('pass ok')
+})
+
+it.each([
+  ['0 0 172.30.0.21:55006 172.30.0.10:6443  \n', 'pass ok'],
+  ['0 0 172.30.0.21:55006 172.30.0.11:6443\n', 'fail past-the-balancer'],
+  ['0 0 172.30.0.21:55006 172.30.0.11:6443 users:(("curl",pid=6,fd=6))\n', 'fail not-connected'],
+])('follows the connections of the worker, %j: %s', async (stdout, verdict) => {
+  const { log, world, create, says } = lab()
+  create(2000)
+  log.node(4000, 'w-1', 'True')
+  world.stdout = stdout
+  expect(await says('worker')).toBe(verdict)
 })
 
 it('wants one etcd cluster on the three hosts', async () => {

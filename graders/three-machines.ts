@@ -3,8 +3,9 @@ import { balancerForwards } from './built-cluster/balancer.ts'
 import { dnsIsSpread } from './built-cluster/dns.ts'
 import { survivedDrill } from './built-cluster/drill.ts'
 import { clusterCreated } from './built-cluster/init.ts'
-import { controlPlanesJoined, workerJoined } from './built-cluster/join.ts'
+import { controlPlanesJoined } from './built-cluster/join.ts'
 import { observed } from './built-cluster/looks.ts'
+import { workerJoined } from './built-cluster/worker.ts'
 
 export const grader = defineGrader({
   lab: 'three-machines',
@@ -12,7 +13,7 @@ export const grader = defineGrader({
     balancer: observed(balancerForwards),
     init: observed(clusterCreated),
     'control-planes': observed(controlPlanesJoined),
-    worker: observed(workerJoined),
+    worker: { mode: 'level', check: observed(workerJoined) },
     dns: observed(dnsIsSpread),
     survives: observed(survivedDrill),
   },

@@ -115,8 +115,10 @@ function killedAndBack(context: GraderContext): Verdict {
         node === run.node && component === run.component && startMs !== null && startMs >= exit,
     )
     if (next?.startMs != null) {
+      // A process that handles a signal exits with a status, which does not show what was sent to it.
+      const end = run.signal ? `was killed with ${run.signal}` : `exited with status ${run.code}`
       return pass(
-        `${run.component} on ${run.node} was killed with ${run.signal ?? 'SIGTERM'}. The kubelet restarted it ${soon(next.startMs - exit)}.`,
+        `${run.component} on ${run.node} ${end}. The kubelet restarted it ${soon(next.startMs - exit)}.`,
         [...run.evidence, ...next.evidence],
       )
     }
@@ -127,7 +129,7 @@ function killedAndBack(context: GraderContext): Verdict {
   if (waiting) {
     return fail(
       'not-back-yet',
-      `${waiting.component} on ${waiting.node} was killed and has not been restarted yet.`,
+      `${waiting.component} on ${waiting.node} has ended, and has not been restarted yet.`,
       waiting.evidence,
     )
   }

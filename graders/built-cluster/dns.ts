@@ -9,24 +9,27 @@ import {
 } from '../../src/grading/index.ts'
 import { hasReached, inCluster, readinessOf } from './looks.ts'
 
-const DNS_SERVICE = '10.96.0.10:53'
+const SERVICE = '/api/v1/namespaces/kube-system/services/kube-dns'
+/** Asks the Service for the name of its own address, which works with any cluster domain. */
+const DIG = 'dig +short +time=1 +tries=1 "@$1" -x "$1"'
+/** The shell's exit status for a program that is not installed. Labs also run without dig. */
+const NOT_INSTALLED = 127
 
 export function dnsIsSpread(context: GraderContext): Verdict | Promise<Verdict> {
   const { history } = context
-  const podsOf = (owner: string) =>
+  // The kind of the owner does not matter: CoreDNS may also run as a DaemonSet.
+  const podsOf = (prefix: string) =>
     history
-      .pods({ namespace: 'kube-system', owner })
-      .filter(({ deletingMs }) => deletingMs === null)
+      .pods({ namespace: 'kube-system' })
+      .filter(({ name, deletingMs }) => name.startsWith(prefix) && deletingMs === null)
   return inCluster(context, async () => {
-    const proxies = podsOf('DaemonSet/kube-proxy')
+    const proxies = podsOf('kube-proxy-')
     if (proxies.length === 0 || proxies.some(({ ready }) => !ready))
       return fail(
         'kube-proxy-down',
         'kube-proxy is not running on every node, so Services do not work there. Wait a moment, or read its log.',
       )
-    const servers = podsOf('ReplicaSet/coredns-').filter(
-      ({ ready, simulated }) => ready && !simulated,
-    )
+    const servers = podsOf('coredns-').filter(({ ready, simulated }) => ready && !simulated)
     const nodes = [...new Set(servers.map(({ node }) => node ?? ''))].sort()
     const evidence = servers.flatMap((each) => each.evidence.slice(-1))
     if (nodes.length === 0)
@@ -39,13 +42,36 @@ export function dnsIsSpread(context: GraderContext): Verdict | Promise<Verdict> 
       )
     if (readinessOf(history, 'w-1') !== 'True')
       return fail('no-worker', 'There is no worker from which DNS could be tried. Join w-1 first.')
-    const reached = await hasReached(context, 'w-1', DNS_SERVICE)
-    if (!reached.ok) return unanswered(reached)
-    return reached.value
-      ? pass(`CoreDNS runs on ${listed(nodes)}, and w-1 reaches it through its Service.`, evidence)
-      : fail(
-          'unreachable',
-          `w-1 cannot connect to ${DNS_SERVICE}. Check kube-proxy there, and the Service kube-dns.`,
-        )
+    return (
+      (await whyUnresolved(context)) ??
+      pass(`CoreDNS runs on ${listed(nodes)}, and answers w-1 through its Service.`, evidence)
+    )
   })
+}
+
+async function whyUnresolved(context: GraderContext): Promise<Verdict | null> {
+  const service = await context.query.get<{ spec: { clusterIP: string } }>(SERVICE)
+  if (!service.ok)
+    return service.status === 404
+      ? fail('no-service', 'There is no Service kube-dns in kube-system. Create it again.')
+      : unanswered(service)
+  const address = service.value.spec.clusterIP
+  const unreachable = fail(
+    'unreachable',
+    `w-1 gets no answer from the Service kube-dns at ${address}. Check kube-proxy there, and the endpoints of the Service.`,
+  )
+  const dug = await context.query.exec('w-1', ['sh', '-c', DIG, 'dig', address])
+  if (!dug.ok) return unanswered(dug)
+  const { exitCode, stdout } = dug.value
+  if (exitCode === NOT_INSTALLED) {
+    const reached = await hasReached(context, 'w-1', `${address}:53`)
+    if (!reached.ok) return unanswered(reached)
+    return reached.value ? null : unreachable
+  }
+  if (exitCode !== 0) return unreachable
+  if (stdout.includes('.kube-system.svc.')) return null
+  return fail(
+    'names-unknown',
+    `CoreDNS answers w-1, but does not know the name of its own Service at ${address}. Check its log, and the plugin kubernetes in its Corefile.`,
+  )
 }

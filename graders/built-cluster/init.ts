@@ -11,8 +11,6 @@ import {
 import { inCluster } from './looks.ts'
 
 const KUBEADM_CONFIG = '/api/v1/namespaces/kube-system/configmaps/kubeadm-config'
-/** The balancer by its name or its address. 6443 is kubeadm's default port. */
-const ENDPOINT = /^(lb|[\d.]+\.10)(:6443)?$/
 const ETCD_HOSTS = 3
 
 interface ConfigMap {
@@ -27,8 +25,8 @@ export function clusterCreated(context: GraderContext): Verdict | Promise<Verdic
         'init-unfinished',
         `The cluster has its certificates, but ${why}. Wait for kubeadm init, or read its error.`,
       )
-    if (!CONTROL_PLANES.some((node) => isServing(history, node, beganMs)))
-      return unfinished('no API server is ready')
+    const first = CONTROL_PLANES.find((node) => isServing(history, node, beganMs))
+    if (!first) return unfinished('no API server is ready')
     const stored = await query.get<ConfigMap>(KUBEADM_CONFIG)
     if (!stored.ok)
       return stored.status === 404
@@ -36,7 +34,8 @@ export function clusterCreated(context: GraderContext): Verdict | Promise<Verdic
         : unanswered(stored)
     const config = stored.value.data?.ClusterConfiguration ?? ''
     const mistake =
-      wrongEndpoint(config) ?? (topology.etcd === 'external' ? wrongEtcd(config) : null)
+      (await wrongEndpoint(context, first, config)) ??
+      (topology.etcd === 'external' ? wrongEtcd(config) : null)
     if (mistake) return mistake
     return isWritable(history, beganMs)
       ? pass('The cluster accepts writes through its endpoint lb:6443.')
@@ -47,7 +46,12 @@ export function clusterCreated(context: GraderContext): Verdict | Promise<Verdic
   })
 }
 
-function wrongEndpoint(config: string): Verdict | null {
+/** The endpoint may have any name that `node` resolves to the address of lb. */
+async function wrongEndpoint(
+  { history, query }: GraderContext,
+  node: string,
+  config: string,
+): Promise<Verdict | null> {
   const endpoint = /^controlPlaneEndpoint: "?([^\s"]{1,100})/m.exec(config)?.[1]
   const again = 'Run kubeadm reset, and create the cluster with the endpoint lb:6443.'
   if (endpoint === undefined)
@@ -55,11 +59,20 @@ function wrongEndpoint(config: string): Verdict | null {
       'no-endpoint',
       `The cluster has no control plane endpoint, so it cannot get a second control plane node. ${again}`,
     )
-  if (ENDPOINT.test(endpoint)) return null
-  return fail(
-    'wrong-endpoint',
-    `The cluster's endpoint is ${endpoint}, so its clients depend on that machine. ${again}`,
-  )
+  const [host = '', port = '6443'] = endpoint.split(':')
+  const wrong = (why: string): Verdict =>
+    fail('wrong-endpoint', `The cluster's endpoint is ${endpoint}, ${why}. ${again}`)
+  if (port !== '6443') return wrong('but the task asks for port 6443')
+  if (host === 'lb') return null
+  const resolved = await query.exec(node, ['getent', '--', 'ahostsv4', host, 'lb'])
+  if (!resolved.ok) return unanswered(resolved)
+  const addresses: string[] = resolved.value.stdout.match(/^\S+(?= +STREAM)/gm) ?? []
+  const balancer = addresses.pop()
+  if (addresses.length === 0) return wrong(`which ${node} cannot resolve`)
+  const other = addresses.find((address) => address !== balancer)
+  if (other === undefined) return null
+  const machine = history.machines().find(({ address }) => address === other)
+  return wrong(`which leads to ${machine?.name ?? other}, and not to the address of lb`)
 }
 
 function wrongEtcd(config: string): Verdict | null {

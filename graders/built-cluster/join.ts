@@ -11,6 +11,7 @@ import {
 import { inCluster, isRunning, readinessOf } from './looks.ts'
 
 const UPLOADED_CERTIFICATES = '/api/v1/namespaces/kube-system/secrets/kubeadm-certs'
+const ELECTED = ['kube-scheduler', 'kube-controller-manager']
 /** Only `kubeadm init` writes this file. */
 const SUPER_ADMIN = '/etc/kubernetes/super-admin.conf'
 
@@ -23,8 +24,21 @@ export function controlPlanesJoined(context: GraderContext): Verdict | Promise<V
       (topology.etcd === 'external' || isVoting(history, node, beganMs))
     const missing = CONTROL_PLANES.filter((node) => !hasJoined(node))
     if (missing.length === 0) {
+      const stopped = CONTROL_PLANES.flatMap((node) =>
+        ELECTED.filter((each) => !isRunning(history, node, each)).map(
+          (each) => `${each} on ${node}`,
+        ),
+      )
+      if (stopped.length > 0)
+        return fail(
+          'component-down',
+          `All three machines have joined, but ${listed(stopped)} ${agreed(stopped.length, 'is', 'are')} not running. Wait a moment, or check the manifests there.`,
+        )
       const evidence = CONTROL_PLANES.flatMap((node) => history.nodes(node).at(-1)?.evidence ?? [])
-      return pass('cp-1, cp-2 and cp-3 are Ready, and each runs an API server.', evidence)
+      return pass(
+        'cp-1, cp-2 and cp-3 are Ready, and each runs an API server, a scheduler and a controller manager.',
+        evidence,
+      )
     }
     const mistake =
       missing.length < CONTROL_PLANES.length ? await mistakeOn(context, missing) : null
@@ -68,16 +82,4 @@ async function mistakeOn(
     'certificates-gone',
     `${listed(strangers)} cannot download the cluster's certificates, because they were never uploaded or have expired. Upload them again, and join with the new key.`,
   )
-}
-
-export function workerJoined(context: GraderContext): Verdict | Promise<Verdict> {
-  const { history } = context
-  return inCluster(context, () => {
-    const ready = readinessOf(history, 'w-1')
-    if (ready === undefined)
-      return fail('not-joined', 'The cluster has no Node w-1. Join it with kubeadm join.')
-    return ready === 'True'
-      ? pass('w-1 has joined, and is Ready.', history.nodes('w-1').at(-1)?.evidence)
-      : fail('not-ready', 'w-1 has joined, but is not Ready. Check its kubelet.')
-  })
 }

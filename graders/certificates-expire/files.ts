@@ -1,9 +1,8 @@
 /** Reads the certificates that kubeadm manages on a control plane node. */
 import { X509Certificate } from 'node:crypto'
 import type { GraderContext } from '../../src/grading/index.ts'
-import { OUTPUT_CHARACTERS, RENEWED_FOR_DAYS } from './limits.ts'
+import { DAY_MS, OUTPUT_CHARACTERS, RENEWED_FOR_DAYS } from './limits.ts'
 
-const DAY_MS = 86_400_000
 const FOLDER = '/etc/kubernetes/'
 
 /** The files of each authority's certificates. super-admin.conf is left out, because it belongs in a safe. */

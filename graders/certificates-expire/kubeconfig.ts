@@ -6,18 +6,20 @@ import {
   pass,
   unanswered,
 } from '../../src/grading/index.ts'
-import { certificateIn, lasts } from './files.ts'
-import { OUTPUT_CHARACTERS } from './limits.ts'
+import { certificateIn } from './files.ts'
+import { DAY_MS, OUTPUT_CHARACTERS } from './limits.ts'
 
 const EMBEDDED = 'grep -sh --devices=skip client-certificate-data: ~/.kube/config'
-/** `--flatten` also shows a certificate that is in a file of its own. */
-const CURRENT = 'kubectl config view --minify --flatten | grep client-certificate-data:'
+/** `--flatten` also shows a certificate that is in a file of its own. Of a token, only the claims are printed. */
+const CURRENT = String.raw`kubectl config view --minify --flatten | sed -nE '/client-certificate-data:/p; s/^ *token: [^.]+\.([^.]+)\..*/claims:\1/p'`
 const TRY_OUT = ['kubectl', '--request-timeout=2s', 'auth', 'can-i', 'list', 'nodes']
 
-const RENEWED = pass('kubectl on the workstation works with a new certificate.')
+const RENEWED = pass(
+  'kubectl on the workstation works with credentials that do not expire within a day.',
+)
 const OLD = fail(
   'old-kubeconfig',
-  '~/.kube/config on the workstation still has a certificate that expires tonight. Replace it with a renewed kubeconfig.',
+  '~/.kube/config on the workstation has credentials that expire within a day. Replace it with a renewed kubeconfig.',
 )
 
 export async function kubeconfigRenewed(context: GraderContext): Promise<Verdict> {
@@ -40,10 +42,18 @@ export async function kubeconfigRenewed(context: GraderContext): Promise<Verdict
   return RENEWED
 }
 
-function hasOnlyOld(context: GraderContext, output: string): boolean {
-  const certificates = output
+function hasOnlyOld({ history, now }: GraderContext, output: string): boolean {
+  const ends = output
     .slice(0, OUTPUT_CHARACTERS)
     .split('\n')
-    .flatMap((line) => certificateIn(line.slice(line.indexOf(':') + 1)) ?? [])
-  return certificates.length > 0 && certificates.every(({ validTo }) => !lasts(context, validTo))
+    .flatMap((line) => endOf(line) ?? [])
+  return ends.length > 0 && ends.every((end) => history.msOf(end) - now() <= DAY_MS)
+}
+
+/** When the certificate or token in a line of the output expires. */
+function endOf(line: string): string | undefined {
+  const data = line.slice(line.indexOf(':') + 1)
+  if (!line.startsWith('claims:')) return certificateIn(data)?.validTo
+  const exp = /"exp": ?(\d{1,11})\b/.exec(Buffer.from(data, 'base64url').toString())?.[1]
+  return exp === undefined ? undefined : new Date(Number(exp) * 1000).toISOString()
 }

@@ -8,7 +8,9 @@ import {
   counted,
   fail,
   pass,
+  unanswered,
 } from '../../src/grading/index.ts'
+import { otherBudgets } from './covering.ts'
 
 /** Number of replicas that web has when the lab begins, and must still have after the task. */
 export const REPLICAS = 3
@@ -21,15 +23,18 @@ function budgets({ history }: GraderContext): readonly PdbChange[] {
   return [...last.values()].filter(({ deleted }) => !deleted)
 }
 
-export function budgetOfWeb(context: GraderContext): Verdict {
+export async function budgetOfWeb(context: GraderContext): Promise<Verdict> {
   const blind = unobservable(context, ['pdbs', 'workloads'])
   if (blind) return blind
   const web = context.history.workloads({ namespace: 'default', name: 'web' }).at(-1)
-  const covering = budgets(context).filter(({ expectedPods }) => expectedPods > 0)
+  const others = await otherBudgets(context)
+  if (!others.ok) return unanswered(others)
+  const covering = budgets(context).filter(
+    ({ uid, expectedPods }) => expectedPods > 0 && !others.value.has(uid),
+  )
   const [budget] = covering
   if (!budget)
     return fail('no-budget', 'No PodDisruptionBudget covers the Pods of web. Create one.')
-  // Nothing else runs in this namespace, so a budget that covers Pods covers those of web.
   if (covering.length > 1)
     return fail(
       'two-budgets',

@@ -6,8 +6,10 @@ import {
   type Interval,
   type PodLife,
   TOLD_TOGETHER_MS,
+  type Timeline,
   type Verdict,
   agreed,
+  anyHolds,
   appSuccess,
   unobservable,
   budgetCovers,
@@ -20,10 +22,11 @@ import {
   pass,
   podsReady,
   seconds,
+  unanswered,
 } from '../../src/grading/index.ts'
 import { KEPT, REPLICAS } from './budget.ts'
+import { WEB, otherBudgets } from './covering.ts'
 
-const WEB = { namespace: 'default', owner: 'ReplicaSet/web-' }
 /** Share of the users' requests that must be answered while Pods are moved. */
 const ANSWERED = 0.95
 /** How often the lab's recorder sends a request to web, in ms. */
@@ -37,9 +40,17 @@ interface Cordon extends Interval {
   readonly evidence: readonly number[]
 }
 
-export function drained(context: GraderContext): Verdict {
+export async function drained(context: GraderContext): Promise<Verdict> {
   const { history } = context
-  const verdicts = cordons(history).map((cordon) => judgeDrain(context, cordon))
+  const others = await otherBudgets(context)
+  if (!others.ok) return unanswered(others)
+  const own = history.pdbs({ namespace: WEB.namespace }).filter(({ uid }) => !others.value.has(uid))
+  const budget = anyHolds(
+    ...[...new Set(own.map(({ name }) => name))].map((name) =>
+      budgetCovers(history, { namespace: WEB.namespace, name }),
+    ),
+  )
+  const verdicts = cordons(history).map((cordon) => judgeDrain(context, cordon, budget))
   const decided =
     verdicts.find(({ status }) => status === 'pass') ??
     verdicts.findLast(({ code }) => code !== 'nothing-there') ??
@@ -75,7 +86,8 @@ function cordons(history: History): Cordon[] {
     .sort((a, b) => a.from - b.from)
 }
 
-function judgeDrain(context: GraderContext, cordon: Cordon): Verdict {
+/** `budget` holds while a budget covers the Pods of web. */
+function judgeDrain(context: GraderContext, cordon: Cordon, budget: Timeline): Verdict {
   const { history, now } = context
   const { node, pods, evidence } = cordon
   const left = pods.filter(({ deletingMs }) => deletingMs === null)
@@ -115,7 +127,6 @@ function judgeDrain(context: GraderContext, cordon: Cordon): Verdict {
       [...evidence, ...deleted.flatMap((pod) => pod.evidence)],
     )
   const window = { from: began, to: until }
-  const budget = budgetCovers(history, { namespace: 'default' })
   return judge(during(budget.holding, window, budget.gaps), {
     no: () =>
       fail(

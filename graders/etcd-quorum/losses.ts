@@ -82,12 +82,13 @@ export async function lostOne(context: GraderContext): Promise<Verdict> {
       : fail('none-lost', 'All three members answer. Stop one of them.')
   }
   const found = await query.get<ConfigMap>('/api/v1/namespaces/default/configmaps/one-lost', signal)
-  const who = MEMBERS.find((member) => !isUpIn(history, member, lost)) ?? 'a member'
+  const whoIn = (stretch: Interval): string =>
+    MEMBERS.find((member) => !isUpIn(history, member, stretch)) ?? 'a member'
   if (!found.ok) {
     return found.status === 404
       ? fail(
           'configmap-missing',
-          `${who} is lost, and two members continue. Create a ConfigMap named one-lost in the namespace default now.`,
+          `${whoIn(lost)} is lost, and two members continue. Create a ConfigMap named one-lost in the namespace default now.`,
           timeline.evidence(lost),
         )
       : unanswered(found)
@@ -104,13 +105,13 @@ export async function lostOne(context: GraderContext): Promise<Verdict> {
   if (!written) {
     return fail(
       'written-before',
-      'The ConfigMap named one-lost was written while all three members were running. Write it again while one is lost.',
+      'The ConfigMap named one-lost was not written while exactly one member was lost. Write it again while one is lost.',
       timeline.evidence(lost),
     )
   }
   const pause = writesDowntime(history, { from: written.from, to: Math.min(written.to, now) })
   return pass(
-    `The ConfigMap named one-lost was written while ${who} was lost. In total, writes were interrupted for ${seconds(pause.atLeast)} s.`,
+    `The ConfigMap named one-lost was written while ${whoIn(written)} was lost. In total, writes were interrupted for ${seconds(pause.atLeast)} s.`,
     timeline.evidence(written),
   )
 }

@@ -76,7 +76,13 @@ interface Answer {
 /** The last answer for each lab, keyed by the lab's sightings. */
 const answers = new WeakMap<GraderContext['sightings'], Answer>()
 
-async function ask({ query, signal }: GraderContext): Promise<Verdict | null> {
+/** When the API server was first seen to accept a Pod in the namespace shop, in ms; `Infinity` before that. */
+export function admittedAt({ sightings }: GraderContext): number {
+  return sightings.get('admitted')?.to ?? Infinity
+}
+
+async function ask({ query, signal, sightings, now }: GraderContext): Promise<Verdict | null> {
+  const from = now()
   const asked = await query.exec('cp-1', ASK, signal)
   if (!asked.ok) return unanswered(asked)
   const { exitCode, stdout, stderr } = asked.value
@@ -87,6 +93,7 @@ async function ask({ query, signal }: GraderContext): Promise<Verdict | null> {
       `The injector has endpoints, but the API server still refuses a Pod in the namespace shop: ${why}`,
     )
   }
+  if (!sightings.has('admitted')) sightings.set('admitted', { from, to: now() })
   if (stdout.includes(`"name": "${PROXY}"`)) return null
   return fail(
     'still-refused',

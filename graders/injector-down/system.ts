@@ -7,9 +7,10 @@ import {
   pass,
   seconds,
 } from '../../src/grading/index.ts'
+import { admittedAt } from './injector-back.ts'
 
 /** Matches the kinds of owners that a learner may have created to start a Pod. */
-const MADE = /^(ReplicaSet|StatefulSet|Job)\//
+const MADE = /^(ReplicaSet|StatefulSet|DaemonSet|Job)\//
 
 export function systemGoesOn(context: GraderContext): Verdict {
   const { history } = context
@@ -18,12 +19,13 @@ export function systemGoesOn(context: GraderContext): Verdict {
   const before = new Set(
     pods.filter(({ firstSeenMs }) => firstSeenMs <= ready).map(({ owner }) => makerOf(owner)),
   )
-  // Pods that the learner created. The others belong to a node, to a DaemonSet, or to workloads
-  // that the lab came with.
+  // Pods that the learner created. The others belong to a node, or to workloads that the lab came with.
   const own = pods
     .filter(({ firstSeenMs }) => firstSeenMs > ready)
     .filter(({ owner }) => owner === null || (MADE.test(owner) && !before.has(makerOf(owner))))
+  // The ReplicaSet of web may wait for minutes before it tries again, so a dry run can show the repair earlier.
   const backMs = Math.min(
+    admittedAt(context),
     ...history
       .pods({ namespace: 'shop' })
       .filter(({ firstSeenMs }) => firstSeenMs > ready)
@@ -49,7 +51,7 @@ export function systemGoesOn(context: GraderContext): Verdict {
   return backMs < Infinity
     ? fail(
         'injector-was-back',
-        'Pods were created in the namespace shop again before you started one in kube-system. Run lab reset to break the injector again.',
+        'The namespace shop accepted Pods again before you started one in kube-system. Run lab reset to break the injector again.',
       )
     : fail(
         'no-pod-there',

@@ -119,8 +119,12 @@ function saidOf(data: Readonly<Record<string, string>>, wanted: Timers): string 
     .join(', ')
 }
 
-/** Parses Go durations in the forms that are used here: `15s`, `1m`, `1m30s`; NaN for anything else. */
+const UNIT_MS: Readonly<Record<string, number>> = { h: 3_600_000, m: 60_000, s: 1000, ms: 1 }
+const DURATION_PART = /(\d{1,9}(?:\.\d{0,9})?|\.\d{1,9})(h|ms|m|s)/g
+
+/** Parses a Go duration such as `15s`, `1m30s` or `2000ms`; NaN for anything else. */
 function secondsOf(text = ''): number {
-  const match = /^(?:(\d+)m)?(?:(\d+(?:\.\d+)?)s)?$/.exec(text.trim())
-  return match && text !== '' ? Number(match[1] ?? 0) * 60 + Number(match[2] ?? 0) : NaN
+  if (text === '' || text.trim().replaceAll(DURATION_PART, '') !== '') return NaN
+  const parts = [...text.matchAll(DURATION_PART)]
+  return parts.reduce((ms, [, n, unit = '']) => ms + Number(n) * (UNIT_MS[unit] ?? NaN), 0) / 1000
 }

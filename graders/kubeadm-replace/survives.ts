@@ -2,6 +2,7 @@
 import { DEAD, LIVING } from '../../labs/kubeadm-replace/set-up.ts'
 import {
   type GraderContext,
+  type Timeline,
   type Verdict,
   allHold,
   anyHolds,
@@ -9,8 +10,10 @@ import {
   fail,
   holdsFor,
   listed,
+  nodeFrozen,
   nodePower,
   pass,
+  unplugged,
   writesUp,
 } from '../../src/grading/index.ts'
 import { SURVIVES_FOR_MS } from './limits.ts'
@@ -19,17 +22,23 @@ import { replaced } from './members.ts'
 export function survives(context: GraderContext): Verdict {
   const { history } = context
   const whole = replaced(history)
-  const oneOff = anyHolds(...LIVING.map((node) => doesNotHold(nodePower(history, node))))
+  const gone = (node: string): Timeline =>
+    anyHolds(
+      doesNotHold(nodePower(history, node)),
+      unplugged(history, node),
+      nodeFrozen(history, node),
+    )
+  const oneOff = anyHolds(...LIVING.map(gone))
   const proof = allHold(whole, oneOff, writesUp(history))
   const window = { from: history.readyMs ?? 0, to: context.now() }
   const found = holdsFor(proof.holding, SURVIVES_FOR_MS, window, proof.gaps, history.pauses())
   const long = `${SURVIVES_FOR_MS / 1000} s`
   if (found.seen === 'yes') {
-    const message = `Writes succeeded for ${long} while another node was off, so the vote of ${DEAD} counts.`
+    const message = `Writes succeeded for ${long} while another node was away, so the vote of ${DEAD} counts.`
     return pass(message, proof.evidence(found.value))
   }
 
-  const off = LIVING.filter((node) => nodePower(history, node).holding.at(-1)?.to !== Infinity)
+  const off = LIVING.filter((node) => gone(node).holding.at(-1)?.to === Infinity)
   const isWhole = whole.holding.at(-1)?.to === Infinity
   if (off.length === 0) {
     return isWhole
@@ -44,7 +53,7 @@ export function survives(context: GraderContext): Verdict {
   }
   return fail(
     'quorum-lost',
-    `Without ${listed(off)}, etcd has no quorum. Switch the power on again, and test with one node after ${DEAD} has joined.`,
+    `Without ${listed(off)}, etcd has no quorum. Bring the nodes back, and test with one node after ${DEAD} has joined.`,
     oneOff.evidence(window),
   )
 }

@@ -49,3 +49,26 @@ it('requires exactly one budget for each component, because two budgets block ev
   )
   expect(await says([...SHIPPED, exact('identity')])).toBe('fail two-budgets')
 })
+
+it('reads the labels of the Pods if a budget selects by a label that the learner has added', async () => {
+  const components = ['destination', 'identity', 'proxy-injector']
+  const lists: Record<string, object[]> = {
+    poddisruptionbudgets: components.map((app) => ({
+      ...budget(app, app),
+      spec: { selector: { matchLabels: { app } } },
+    })),
+    deployments: components.map((app) => ({
+      metadata: { name: `linkerd-${app}` },
+      spec: { template: { metadata: { labels: { app } } } },
+    })),
+  }
+  const query = {
+    get: async (path: string) => ({
+      ok: true,
+      value: { items: lists[path.split('/').at(-1) ?? ''] ?? [] },
+    }),
+  } as unknown as GraderContext['query']
+  expect(await judged(grader, 'budgets', { history: createEvidenceLog().history, query })).toBe(
+    'pass ok',
+  )
+})

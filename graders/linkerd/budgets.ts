@@ -7,13 +7,14 @@ import {
   pass,
   unanswered,
 } from '../../src/grading/index.ts'
+import { type Selector, selects } from '../labels.ts'
 import {
   COMPONENTS,
   NAMESPACE,
   type Component,
-  type Selector,
   labelsOf,
-  selects,
+  askControlPlane,
+  isVerdict,
 } from './control-plane.ts'
 
 interface Budget {
@@ -33,6 +34,14 @@ export async function oneMayGo(context: GraderContext, pods: number): Promise<Ve
   const path = `/apis/policy/v1/namespaces/${NAMESPACE}/poddisruptionbudgets`
   const found = await query.get<{ items: Budget[] }>(path, signal)
   if (!found.ok) return unanswered(found)
+  const own = found.value.items.some(usesOwnLabels) ? await askControlPlane(context) : undefined
+  if (own && isVerdict(own)) return own
+  const isFor = ({ spec: { selector } }: Budget, component: Component): boolean =>
+    selector !== undefined &&
+    selects(
+      selector,
+      own?.deployments.get(component)?.spec.template.metadata.labels ?? labelsOf(component),
+    )
   for (const component of COMPONENTS) {
     const [budget, second] = found.value.items.filter((each) => isFor(each, component))
     if (!budget) {
@@ -64,8 +73,11 @@ export async function oneMayGo(context: GraderContext, pods: number): Promise<Ve
   )
 }
 
-function isFor({ spec }: Budget, component: Component): boolean {
-  return spec.selector !== undefined && selects(spec.selector, labelsOf(component))
+/** Whether the budget selects by a label that Linkerd's own selectors do not use. */
+function usesOwnLabels({ spec: { selector } }: Budget): boolean {
+  const { matchLabels = {}, matchExpressions = [] } = selector ?? {}
+  const keys = [...Object.keys(matchLabels), ...matchExpressions.map(({ key }) => key)]
+  return keys.some((key) => !(key in labelsOf('identity')))
 }
 
 function judged({ metadata, status }: Budget, component: Component, pods: number): Verdict | null {

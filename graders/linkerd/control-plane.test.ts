@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { type Deployment, mayBeMissing, selects, staysApart } from './control-plane.ts'
+import { type Deployment, hasRoomToSurge, mayBeMissing, staysApart } from './control-plane.ts'
 
 const COMPONENT = 'linkerd.io/control-plane-component'
 type PodSpec = Deployment['spec']['template']['spec']
@@ -61,16 +61,16 @@ test.each([
   },
 )
 
-test('label selectors match as they do in the Kubernetes API', () => {
-  const labels = { app: 'web', 'kubernetes.io/metadata.name': 'shop' }
-  const asked = (operator: string, key: string, ...values: string[]) =>
-    selects({ matchExpressions: [{ key, operator, ...(values.length > 0 && { values }) }] }, labels)
-  expect(asked('In', 'app', 'web', 'api')).toBe(true)
-  expect(asked('In', 'other', 'web')).toBe(false)
-  expect(asked('NotIn', 'kubernetes.io/metadata.name', 'kube-system')).toBe(true)
-  expect(asked('NotIn', 'kubernetes.io/metadata.name', 'shop')).toBe(false)
-  expect(asked('NotIn', 'other', 'x')).toBe(true)
-  expect(asked('Exists', 'app')).toBe(true)
-  expect(asked('DoesNotExist', 'app')).toBe(false)
-  expect(selects({}, labels)).toBe(true)
+test('an update without a surge may remove one Pod, and Recreate removes all', () => {
+  expect(mayBeMissing(deployment([], { strategy: { rollingUpdate: { maxSurge: '0%' } } }))).toBe(1)
+  expect(mayBeMissing(deployment([], { strategy: { type: 'Recreate' } }))).toBe(3)
+})
+
+test('a new Pod has room on a free node, or if the rule keeps only Pods of one version apart', () => {
+  const apart = term('kubernetes.io/hostname', 'identity')
+  expect(hasRoomToSurge(deployment([apart]), 3)).toBe(false)
+  expect(hasRoomToSurge(deployment([apart]), 4)).toBe(true)
+  expect(hasRoomToSurge(deployment([{ ...apart, matchLabelKeys: ['pod-template-hash'] }]), 3)).toBe(
+    true,
+  )
 })

@@ -6,6 +6,7 @@ import {
   fail,
   unanswered,
 } from '../../src/grading/index.ts'
+import { type Labels, type Selector, selects } from '../labels.ts'
 
 export const NAMESPACE = 'linkerd'
 export const COMPONENTS = ['identity', 'destination', 'proxy-injector'] as const
@@ -16,18 +17,10 @@ export const INJECTORS = { namespace: NAMESPACE, owner: `ReplicaSet/${INJECTOR}-
 export const INJECTOR_CONFIGURATION = 'linkerd-proxy-injector-webhook-config'
 export const PROXY = 'linkerd-proxy'
 
-type Labels = Readonly<Record<string, string>>
-export interface Selector {
-  readonly matchLabels?: Labels
-  readonly matchExpressions?: readonly {
-    readonly key: string
-    readonly operator: string
-    readonly values?: readonly string[]
-  }[]
-}
 interface Term {
   readonly topologyKey: string
   readonly labelSelector?: Selector
+  readonly matchLabelKeys?: readonly string[]
 }
 interface SpreadConstraint extends Term {
   readonly maxSkew: number
@@ -37,7 +30,13 @@ export interface Deployment {
   readonly metadata: { readonly name: string; readonly generation: number }
   readonly spec: {
     readonly replicas?: number
-    readonly strategy?: { readonly rollingUpdate?: { readonly maxUnavailable?: number | string } }
+    readonly strategy?: {
+      readonly type?: string
+      readonly rollingUpdate?: {
+        readonly maxUnavailable?: number | string
+        readonly maxSurge?: number | string
+      }
+    }
     readonly template: {
       readonly metadata: { readonly labels?: Labels }
       readonly spec: {
@@ -46,6 +45,7 @@ export interface Deployment {
             readonly requiredDuringSchedulingIgnoredDuringExecution?: readonly Term[]
           }
         }
+        readonly tolerations?: readonly { readonly key?: string }[]
         readonly topologySpreadConstraints?: readonly SpreadConstraint[]
       }
     }
@@ -122,13 +122,15 @@ export const isVerdict = (found: object): found is Verdict => 'message' in found
  * A topology spread constraint with a maxSkew of 1 is enough, too: the control-plane node has none of these Pods, so
  * no other node may have more than one.
  */
-export function staysApart({ spec }: Deployment): boolean {
+export const staysApart = (deployment: Deployment): boolean => rulesApart(deployment).length > 0
+
+function rulesApart({ spec }: Deployment): Term[] {
   const { metadata, spec: pod } = spec.template
   const apart = pod.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? []
   const even = (pod.topologySpreadConstraints ?? []).filter(
     ({ maxSkew, whenUnsatisfiable }) => maxSkew === 1 && whenUnsatisfiable === 'DoNotSchedule',
   )
-  return [...apart, ...even].some(
+  return [...apart, ...even].filter(
     ({ topologyKey, labelSelector }) =>
       topologyKey === 'kubernetes.io/hostname' &&
       labelSelector !== undefined &&
@@ -136,26 +138,28 @@ export function staysApart({ spec }: Deployment): boolean {
   )
 }
 
-/** How many Pods may be missing during an update; a percentage is rounded down. */
-export function mayBeMissing({ spec }: Deployment): number {
-  const { maxUnavailable = '25%' } = spec.strategy?.rollingUpdate ?? {}
-  if (typeof maxUnavailable === 'number') return maxUnavailable
-  return Math.floor((parseInt(maxUnavailable, 10) / 100) * (spec.replicas ?? 1))
+/** How many Pods may be missing during an update. A percentage is rounded down, but never to 0 without a surge. */
+export function mayBeMissing({ spec: { strategy, replicas = 1 } }: Deployment): number {
+  if (strategy?.type === 'Recreate') return replicas
+  const { maxUnavailable = '25%', maxSurge = '25%' } = strategy?.rollingUpdate ?? {}
+  const missing =
+    typeof maxUnavailable === 'number'
+      ? maxUnavailable
+      : Math.floor((parseInt(maxUnavailable, 10) / 100) * replicas)
+  return missing === 0 && parseInt(String(maxSurge), 10) === 0 ? 1 : missing
 }
 
-/** Applies a label selector as the API does. */
-export function selects(
-  { matchLabels = {}, matchExpressions = [] }: Selector,
-  labels: Labels,
-): boolean {
+/** Whether an update can add a Pod before it removes one, in a cluster of `workers` and one control-plane node. */
+export function hasRoomToSurge(deployment: Deployment, workers: number): boolean {
+  const { replicas = 1, template } = deployment.spec
+  const usesControlPlane = template.spec.tolerations?.some(
+    ({ key }) => key === undefined || key === 'node-role.kubernetes.io/control-plane',
+  )
   return (
-    Object.entries(matchLabels).every(([key, value]) => labels[key] === value) &&
-    matchExpressions.every(({ key, operator, values = [] }) => {
-      const value = labels[key]
-      if (operator === 'In') return value !== undefined && values.includes(value)
-      if (operator === 'NotIn') return value === undefined || !values.includes(value)
-      return (value !== undefined) === (operator === 'Exists')
-    })
+    replicas < workers + (usesControlPlane ? 1 : 0) ||
+    rulesApart(deployment).every(({ matchLabelKeys }) =>
+      matchLabelKeys?.includes('pod-template-hash'),
+    )
   )
 }
 

@@ -6,7 +6,8 @@ import {
   fail,
   unanswered,
 } from '../../src/grading/index.ts'
-import { INJECTOR_CONFIGURATION, type Selector, selects } from './control-plane.ts'
+import { type Selector, selects } from '../labels.ts'
+import { INJECTOR_CONFIGURATION } from './control-plane.ts'
 
 export const CONFIGURATIONS = [
   INJECTOR_CONFIGURATION,

@@ -113,7 +113,7 @@ function felt({ history }: GraderContext, loss: Loss, bad: readonly AppSample[])
   const isLate = countOf(late) * 2 > countOf(bad)
   const why = isLate
     ? 'after a new Pod of web had been reported as ready'
-    : `while the Pods of ${loss.node} were dead and their addresses were still in use`
+    : `after the Pods of ${loss.node} had died, and before a new Pod was ready`
   return fail(
     isLate ? 'starting-asked' : 'dead-still-asked',
     `${loss.node} was lost, and ${counted(countOf(bad), 'request')} failed, most of them ${why}. At most 1 % of a minute's requests may fail.`,

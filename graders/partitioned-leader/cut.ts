@@ -275,13 +275,14 @@ export function pluggedAgain(context: GraderContext): Verdict {
   const { node, to } = plugged
   const ready = history.api(node, 'readyz').at(-1)
   const member = history.etcd(node).at(-1)
-  const manager = history
-    .processes({ node, component: MANAGER })
-    .find(({ exitMs }) => exitMs === null)
+  const running = (component: string) =>
+    history.processes({ node, component }).find(({ exitMs }) => exitMs === null)
+  const manager = running(MANAGER)
   const missing = [
     !(member?.ok && member.to > to) && 'its etcd member',
     !(ready?.ok && ready.to > to) && 'its API server',
     !manager && 'its controller manager',
+    !running('kube-scheduler') && 'its scheduler',
   ].filter((part) => part !== false)
   if (missing.length > 0) {
     return (
@@ -294,7 +295,7 @@ export function pluggedAgain(context: GraderContext): Verdict {
     )
   }
   return pass(
-    `${node} is back: its etcd member follows a leader, its API server is ready, and its controller manager is a candidate again.`,
+    `${node} is back: its etcd member follows a leader, its API server is ready, and its controller manager and scheduler are running.`,
     [...plugged.evidence, ...(manager?.evidence ?? [])],
   )
 }

@@ -8,6 +8,7 @@ import {
   fail,
   faultSpans,
   intersection,
+  overlaps,
   pass,
   powerKept,
   seconds,
@@ -74,10 +75,19 @@ function judgeAt(
   ms: number,
 ): Verdict {
   const { history, seed } = context
-  const zones = perZone(seed, readyAt(history, 'shop', ms))
+  // The API reports the Pods of a node as ready for some time after the node has lost its power.
+  const alsoOff = faultSpans(history, 'power-off')
+    .filter(
+      (span) =>
+        zoneOf(seed, span.node) !== zone &&
+        overlaps(span, { from, to: Math.min(to, from + AWAY_MS) }),
+    )
+    .map(({ node }) => node)
+  const pods = readyAt(history, 'shop', ms).filter(({ node }) => !alsoOff.includes(node ?? ''))
+  const zones = perZone(seed, pods)
   const here = zones[ZONES.findIndex((each) => each === zone)] ?? 0
   const left = zones.reduce((all, each) => all + each, 0) - here
-  const told = `${zone} was lost with ${counted(here, 'ready Pod')} of shop. Ready Pods in the other zone: ${left}`
+  const told = `${zone} was lost with ${counted(here, 'ready Pod')} of shop. Ready Pods on running workers in the other zone: ${left}`
   if (left > here)
     return fail(
       'not-the-worst',

@@ -16,6 +16,7 @@ import {
   inRotation,
   judge,
   leaderships,
+  listed,
   memberUp,
   overlaps,
   pass,
@@ -90,7 +91,7 @@ export function meantLosses(context: GraderContext): Loss[] {
 export function memberStopped(context: GraderContext): Verdict {
   const { history } = context
   const blind = unobservable(context, ['processes', 'leases'])
-  for (const loss of meantLosses(context)) {
+  for (const loss of meantLosses(context).filter((each) => !alsoStopped(context, each))) {
     const verdict = effectsOf(context, loss)
     if (verdict.status !== 'fail') return verdict
   }
@@ -108,6 +109,14 @@ export function memberStopped(context: GraderContext): Verdict {
     return fail(
       'member-runs',
       'Every control-plane node runs its etcd member. Stop the member on the node of the leading controller manager.',
+    )
+  }
+  const also = alsoStopped(context, last)
+  if (also) {
+    return fail(
+      'more-stopped',
+      `etcd on ${last.node} stopped, but so did ${also}. Start everything again, and then stop only that member.`,
+      last.evidence,
     )
   }
   if (!last.ledThere) {
@@ -128,6 +137,17 @@ export function memberStopped(context: GraderContext): Verdict {
         `etcd on ${last.node} has stopped. Wait until the API server there is no longer ready, and the balancer takes it out of rotation.`,
         last.evidence,
       )
+}
+
+/** Names another member, or the API server of the same node, if it was stopped during the first seconds of the loss. */
+function alsoStopped({ history }: GraderContext, { node, from }: Loss): string | undefined {
+  const isStopped = (on: string, component: string): boolean =>
+    componentDown(history, on, component).holding.some((down) =>
+      overlaps(down, { from, to: from + AWAY_MS }),
+    )
+  if (isStopped(node, 'kube-apiserver')) return 'the API server there'
+  const other = CONTROL_PLANES.find((each) => each !== node && isStopped(each, 'etcd'))
+  return other && `etcd on ${other}`
 }
 
 /** During the loss the API server must become unready and leave the rotation, while its process keeps running. */
@@ -204,8 +224,16 @@ export function broughtBack(context: GraderContext): Verdict {
     )
     if (verdict.status !== 'pass') return verdict
   }
+  const out = CONTROL_PLANES.filter(
+    (each) => history.rotation(BALANCER).findLast(({ server }) => server === each)?.up !== true,
+  )
+  if (out.length > 0)
+    return fail(
+      'others-out',
+      `${node} has recovered, but the balancer has ${listed(out)} out of rotation. Bring all three API servers back.`,
+    )
   return pass(
-    `The etcd member on ${node} follows a leader again, and the API server there is ready and in rotation.`,
+    `The etcd member on ${node} follows a leader again, and all three API servers are in rotation.`,
     [...ended.evidence, ...ready.evidence({ from: since.to - BACK_MS, to: since.to })],
   )
 }

@@ -54,6 +54,9 @@ export const lab = defineLab({
           'All three servers are in rotation. They must stay in rotation for 2 s.',
           'Wait.',
         ],
+        'not-reloaded': [
+          'HAProxy reads its file only when it starts or reloads. Run systemctl reload haproxy on lb-1.',
+        ],
         '*': [
           'The backend needs option httpchk GET /readyz, default-server check check-ssl verify none, and three server lines. Then run: ssh lb-1 systemctl reload haproxy',
         ],
@@ -89,6 +92,9 @@ export const lab = defineLab({
           'The server is lost. Failed writes through the endpoint are now being measured.',
           'The measurement ends 15 s after the loss.',
           'Wait.',
+        ],
+        'came-back': [
+          'The kubelet restarts a process that was killed. A node that is powered off stays away.',
         ],
         '*': ['Run lab power-off cp-3 when all three servers are in rotation with a health check.'],
       },

@@ -32,6 +32,12 @@ export const lab = defineLab({
           'All three servers are in rotation. They must stay in rotation for 2 s.',
           'Wait.',
         ],
+        'no-health-check': [
+          'A server line needs the word check, or a line default-server with that word above it.',
+        ],
+        'no-frontend': [
+          'The frontend must listen on port 6443, and name the backend with default_backend.',
+        ],
         '*': ['Copy haproxy.cfg from lb-1 to lb-2, and reload HAProxy there.'],
       },
     },

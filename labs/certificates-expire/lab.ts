@@ -34,7 +34,7 @@ export const lab = defineLab({
     },
     {
       id: 'renewed',
-      title: 'Renew the certificates of all three control plane nodes',
+      title: 'Renew the certificates of all three control plane nodes, for more than 30 days',
       points: 2,
       kind: 'do',
       hints: {

@@ -99,7 +99,7 @@ export const lab = defineLab({
     },
     {
       id: 'writable',
-      title: 'Disarm the alarm, and have writes succeed again for 10 s',
+      title: 'With the space freed, disarm the alarm, and have writes succeed again for 10 s',
       points: 1,
       kind: 'do',
       hints: {

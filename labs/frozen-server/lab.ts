@@ -94,6 +94,10 @@ export const lab = defineLab({
           'The balancer sends each new connection to the next server, so three watches reach all three.',
           'Run lab thaw NODE/kube-apiserver, then for i in 1 2 3; do kubectl get nodes -w >/dev/null & done, and freeze the server again.',
         ],
+        'not-by-the-balancer': [
+          'At night nobody is there to end the sessions by hand.',
+          'Add on-marked-down shutdown-sessions to the line default-server, and run systemctl reload haproxy.',
+        ],
         '*': [
           'Add on-marked-down shutdown-sessions to the default-server line, reload HAProxy, and run lab freeze once more.',
         ],

@@ -34,7 +34,7 @@ export const lab = defineLab({
     },
     {
       id: 'system-goes-on',
-      title: 'Start a Pod in kube-system while no Pod can start in the namespace shop',
+      title: 'Start a Pod of your own in kube-system while no Pod can start in the namespace shop',
       points: 1,
       kind: 'do',
       hints: {

@@ -39,7 +39,7 @@ export const lab = defineLab({
   tasks: [
     {
       id: 'three-activators',
-      title: 'Get three activators Ready, and make sure that there are always three',
+      title: 'Get three activators Ready, and make their HPA keep at least three',
       points: 1,
       kind: 'do',
       hints: {
@@ -166,7 +166,8 @@ export const lab = defineLab({
     },
     {
       id: 'webhook-stays',
-      title: 'Lose one webhook Pod, while the API server can always call another one',
+      title:
+        'Make the HPA of the webhook keep two Pods, and lose one while the API server can call the other',
       points: 2,
       kind: 'do',
       hints: {

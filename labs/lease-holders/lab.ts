@@ -55,7 +55,7 @@ export const lab = defineLab({
     },
     {
       id: 'move-the-lease',
-      title: "Make the scheduler's lease move without restarting a machine",
+      title: 'End the leading scheduler without restarting a machine, so that its lease moves',
       points: 2,
       kind: 'do',
       hints: {

@@ -134,6 +134,13 @@ export const lab = defineLab({
           'Set failurePolicy back to Fail.',
           'kubectl patch mutatingwebhookconfiguration linkerd-proxy-injector-webhook-config --type=json -p \'[{"op": "replace", "path": "/webhooks/0/failurePolicy", "value": "Fail"}]\'',
         ],
+        'update-blocked': [
+          'With a Pod on each worker, an old Pod must go before a new one finds a node.',
+          'Set strategy.rollingUpdate.maxUnavailable of the Deployment to 1.',
+        ],
+        'all-at-once': [
+          'An update that removes both Pods is an outage. Use the strategy RollingUpdate with maxUnavailable: 1.',
+        ],
         '*': [
           'kubectl -n linkerd scale deployment linkerd-identity linkerd-destination linkerd-proxy-injector --replicas=2',
         ],

@@ -43,6 +43,9 @@ export const lab = defineLab({
           'The member has stopped. Watch the API server of that node on the map, and the balancer.',
           'Wait some seconds.',
         ],
+        'more-stopped': [
+          'The experiment shows what the loss of one member does to an API server that keeps running. lab reset starts everything again.',
+        ],
         '*': [STOP],
       },
     },
@@ -125,6 +128,9 @@ export const lab = defineLab({
           'First the member must catch up, then its API server must connect to it again.',
           'Does etcd keep running? Look at its log: ssh NODE tail /var/log/pods/kube-system_etcd-*/etcd/*.log',
           'If you deleted the data of the member, it cannot join the cluster again as the same member. Run lab reset.',
+        ],
+        'others-out': [
+          'The map shows which API servers are running and ready. Start what you have stopped on those nodes.',
         ],
         '*': [BACK],
       },

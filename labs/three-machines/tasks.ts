@@ -92,11 +92,15 @@ export const JOIN_TASKS: readonly TaskSpec[] = [
   },
   {
     id: 'worker',
-    title: 'Join w-1 as a worker',
+    title: 'Join w-1 as a worker that reaches the API through the balancer',
     points: 1,
     kind: 'do',
     hints: {
       'not-ready': ['journalctl -u kubelet on w-1 shows what its kubelet is waiting for.'],
+      'past-the-balancer': [
+        'The line server in /etc/kubernetes/kubelet.conf on w-1 says which address the kubelet uses.',
+        'Set it to https://lb:6443, and run systemctl restart kubelet.',
+      ],
       '*': [JOIN_COMMAND, 'Run that command on w-1, without --control-plane.'],
     },
   },
@@ -113,6 +117,10 @@ export const JOIN_TASKS: readonly TaskSpec[] = [
       'one-node': [
         'CoreDNS was scheduled when the cluster had one node, and the scheduler never moves a running Pod.',
         'kubectl -n kube-system rollout restart deployment coredns',
+      ],
+      'names-unknown': [
+        'kubectl -n kube-system get configmap coredns -o yaml shows the Corefile.',
+        'CoreDNS learns the names of Services from its plugin kubernetes. kubeadm init phase addon coredns writes the usual Corefile again.',
       ],
       '*': ['kubectl -n kube-system get pods -o wide shows where kube-proxy and CoreDNS run.'],
     },

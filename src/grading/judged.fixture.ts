@@ -17,6 +17,7 @@ export async function judged(
   const check = typeof checked === 'function' ? checked : checked.check
   const { status, code } = await check({
     spec: {},
+    sightings: new Map(),
     now: () => context.history.lastMs,
     ...context,
   } as GraderContext)

@@ -1,0 +1,62 @@
+/** Checks that the worker has joined, and follows the connections of its kubelet. */
+import { CONTROL_PLANES } from '../../labs/three-machines/drill-rules.ts'
+import {
+  type GraderContext,
+  type Verdict,
+  fail,
+  pass,
+  unanswered,
+} from '../../src/grading/index.ts'
+import { inCluster, readinessOf } from './looks.ts'
+
+const WORKER = 'w-1'
+const CONNECTIONS = ['ss', '-Htnp', 'state', 'established', 'dport = :6443']
+
+export function workerJoined(context: GraderContext): Verdict | Promise<Verdict> {
+  const { history } = context
+  return inCluster(context, async () => {
+    const ready = readinessOf(history, WORKER)
+    if (ready === undefined)
+      return fail('not-joined', 'The cluster has no Node w-1. Join it with kubeadm join.')
+    if (ready !== 'True')
+      return fail('not-ready', 'w-1 has joined, but is not Ready. Check its kubelet.')
+    return (
+      (await wrongConnection(context)) ??
+      pass(
+        'w-1 has joined and is Ready, and its kubelet does not depend on one control plane machine.',
+        history.nodes(WORKER).at(-1)?.evidence,
+      )
+    )
+  })
+}
+
+/** A kubelet reads its kubeconfig only when it starts, so a good result is remembered until its next start. */
+async function wrongConnection(context: GraderContext): Promise<Verdict | null> {
+  const { history, query, sightings, now } = context
+  const run = history.processes({ node: WORKER, component: 'kubelet' }).at(-1)
+  const key = `kubelet of ${run?.startMs} is balanced`
+  if (sightings.has(key)) return null
+  const from = now()
+  const listing = await query.exec(WORKER, CONNECTIONS)
+  if (!listing.ok) return unanswered(listing)
+  // The kubelet of a lab is not a process of its node, so its connections are those without a process.
+  const peers = [...listing.value.stdout.matchAll(/ (\S+):6443 *$/gm)].map(([, peer]) => peer)
+  if (peers.length === 0)
+    return fail(
+      'not-connected',
+      'The kubelet on w-1 has no connection to port 6443 of any machine. Wait a moment, or read its log.',
+    )
+  const direct = history
+    .machines()
+    .find(
+      ({ name, address }) =>
+        CONTROL_PLANES.some((node) => node === name) && peers.includes(address),
+    )
+  if (direct)
+    return fail(
+      'past-the-balancer',
+      `The kubelet on w-1 is connected to ${direct.address}:6443, which is ${direct.name}, so w-1 would be lost with that machine. Let the kubelet use lb:6443.`,
+    )
+  sightings.set(key, { from, to: now() })
+  return null
+}

@@ -1,0 +1,26 @@
+/** Reads the settings that HAProxy does not report on its socket, such as the path of its health check. */
+import type { GraderContext, Observed } from '../../src/grading/index.ts'
+
+const FILE = '/etc/haproxy/haproxy.cfg'
+/** Prints the ages in seconds of the file and of each HAProxy process, and then the file. */
+const READ = `echo $(($(date +%s) - $(stat -Lc %Y ${FILE}))) $(ps -o etimes= -C haproxy); cat ${FILE}`
+
+export interface HaproxyConfig {
+  /** The file without its comments. */
+  readonly text: string
+  /** False if the file has changed since HAProxy last started or reloaded. */
+  readonly isLoaded: boolean
+}
+
+export async function haproxyConfig(
+  { query }: GraderContext,
+  balancer: string,
+): Promise<Observed<HaproxyConfig>> {
+  const read = await query.exec(balancer, ['sh', '-c', READ])
+  if (!read.ok) return read
+  const [ages = '', ...lines] = read.value.stdout.split('\n')
+  const [fileAge = 0, ...processAges] = ages.trim().split(/\s+/).map(Number)
+  const text = lines.map((line) => line.split('#', 1)[0]).join('\n')
+  // A reload starts a new process. Both ages are rounded to whole seconds.
+  return { ok: true, value: { text, isLoaded: fileAge + 1 >= Math.min(...processAges) } }
+}
