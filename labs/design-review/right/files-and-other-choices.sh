@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Hands in YAML files with the choices in another order. The shop and the factory back up hourly,
 # and the payment service renews its certificates on a schedule.
-cd "$(mktemp -d)"
+cd "$(mktemp -d)" || exit
 printf '%s: %s\n' setup code monitoring both backup hourly zones 3 control-plane provider >shop.yml
 printf '%s: %s\n' workloads limited etcd-access both certificates scheduled setup runbook monitoring both timers default \
   backup hourly balancer pair zones 1 topology stacked members 3 control-plane self-managed >factory.yml

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Works from cp-2, removes the member before the reset, chooses the certificate key itself, joins with a
 # JoinConfiguration, and proves the repair by unplugging cp-2.
-cd "$(mktemp -d)"
+cd "$(mktemp -d)" || exit
 retry() { for _ in $(seq "$1"); do "${@:2}" && return; sleep 2; done; return 1; }
 id=$(ssh cp-2 etcdctl member list | awk -F', ' '$3 == "cp-3" { print $1 }')
 retry 15 ssh cp-2 etcdctl member remove "$id"

@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
 # The new member gets a new name and a new data directory, and the manifest is replaced in one step, without a pause.
-cd "$(mktemp -d)"
+cd "$(mktemp -d)" || exit
 dead=()
 until [ ${#dead[@]} = 1 ]; do
   dead=()
-  for n in cp-3 cp-2 cp-1; do if ssh $n etcdctl endpoint health; then alive=$n; else dead+=($n); fi; done
+  for n in cp-3 cp-2 cp-1; do if ssh $n etcdctl endpoint health; then alive=$n; else dead+=("$n"); fi; done
 done
 node=${dead[0]}
 ctl() { ssh "$alive" etcdctl "$@"; }

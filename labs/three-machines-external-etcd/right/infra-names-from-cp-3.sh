@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Names the members infra1 to infra3 and signs on each host. Creates the cluster on cp-3, with the balancer's address as
 # the endpoint, a certificate key chosen in advance, and etcd's client files in a folder of their own.
-cd "$(mktemp -d)"
+cd "$(mktemp -d)" || exit
 retry() { for _ in $(seq "$1"); do "${@:2}" && return; sleep 2; done; return 1; }
 skip=--ignore-preflight-errors=SystemVerification pki=/etc/kubernetes/pki
 version=$(ssh cp-3 kubeadm version -o short)

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Uses the endpoint k8s-api.example, the Service range 10.100.0.0/16 and a listen section in HAProxy. Joins the worker
 # first and cp-3 before cp-2, copies the authorities by hand, and moves DNS by deleting one Pod.
-cd "$(mktemp -d)"
+cd "$(mktemp -d)" || exit
 retry() { for _ in $(seq "$1"); do "${@:2}" && return; sleep 2; done; return 1; }
 skip=--ignore-preflight-errors=SystemVerification
 for n in cp-1 cp-2 cp-3 w-1; do ssh $n "echo '172.30.0.10 k8s-api.example' >>/etc/hosts"; done
