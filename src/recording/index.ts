@@ -10,3 +10,4 @@ export {
   parseRecording,
 } from './recording.ts'
 export { downsampled } from './downsample.ts'
+export { readRecording } from './read.ts'

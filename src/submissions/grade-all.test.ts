@@ -53,9 +53,9 @@ test('each submission that cannot be graded gets its own result', async () => {
     'b.zip': 'no zip file',
     'c.sh': 'true',
     'd.jsonl': recording('tour'),
-    'e.jsonl.gz': gzipSync(Buffer.alloc(GRADE_LIMITS.recordingBytes + 1), { level: 1 }),
+    'e.jsonl.gz': gzipSync(recording('failover-timing') + '['.repeat(6_000_000), { level: 1 }),
     'f.jsonl': recording('failover-timing', { n: 2, ms: 1e300, kind: 'lab' }),
-    'g.jsonl': recording('failover-timing') + '\n'.repeat(GRADE_LIMITS.recordingLines),
+    'g.jsonl': recording('failover-timing') + '\n'.repeat(1_000_000),
   }
   expect(codesOf((await graded(files, state.path)).results)).toEqual([
     'a fail empty-submission',

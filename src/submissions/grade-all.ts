@@ -83,10 +83,19 @@ async function outcomeOf(files: readonly SubmittedFile[], grading: Grading): Pro
       'The submission is empty. Check that the file was saved before it was submitted.'
     return { verdicts: [], problem: { status: 'fail', code: 'empty-submission', message } }
   }
-  if (work.kind === 'recording') return judgeRecording(work.file, lab, grading)
+  if (work.kind === 'recording') return inTurn(() => judgeRecording(work.file, lab, grading))
   await using running = await grading.start()
   const outcome = await runWork(work, running, { tasks: lab.spec.tasks, timeoutMs, signal })
   return { ...outcome, notes: [...(outcome.notes ?? []), ...loadNotes(outcome)] }
+}
+
+let lastRecording: Promise<unknown> = Promise.resolve()
+
+/** Only one recording is in memory at a time. More would not be faster, because this one thread judges them all. */
+function inTurn(judge: () => Promise<Outcome>): Promise<Outcome> {
+  const outcome = lastRecording.then(judge)
+  lastRecording = outcome.catch(() => undefined)
+  return outcome
 }
 
 /** A task that could not be observed gets another run, because a busy machine may have been the cause. */

@@ -14,10 +14,6 @@ export const GRADE_LIMITS = {
   folderDepth: 16,
   /** How much of a submission's scripts is searched for the name of each manifest. Real scripts are far shorter. */
   searchedBytes: MIB,
-  /** A recording after gunzip. A lab writes at most 60 MiB of evidence per hour. */
-  recordingBytes: 64 * MIB,
-  /** Lines of a recording. Real ones have over 100 bytes each, and millions of short ones would exhaust the memory. */
-  recordingLines: 1_000_000,
   /** A message or code in a result. Recordings and file names come from learners, and all results share one report. */
   messageChars: 4000,
   /** A lab has a handful of questions, and an answer has at most 1000 characters. */

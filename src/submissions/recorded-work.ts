@@ -1,13 +1,10 @@
 /** Judges a submitted recording. It needs no lab, and its result is self-reported. */
-import { gunzipSync } from 'node:zlib'
 import { duration } from '../duration.ts'
 import { HalabError } from '../errors.ts'
 import type { LoadedLab } from '../grading/labs/loaded-lab.ts'
 import { replay } from '../grading/replay.ts'
-import { parseRecording } from '../recording/index.ts'
-import { textOf } from '../text-file.ts'
+import { readRecording } from '../recording/index.ts'
 import type { SubmittedFile } from './files.ts'
-import { GRADE_LIMITS } from './limits.ts'
 import type { Outcome } from './outcome.ts'
 
 /** Throws `bad-recording`, `too-big`, `other-lab`, `timeout`, and the signal's reason. */
@@ -16,13 +13,7 @@ export async function judgeRecording(
   lab: LoadedLab,
   { timeoutMs, signal }: { readonly timeoutMs: number; readonly signal: AbortSignal },
 ): Promise<Outcome> {
-  const text = textOf(unpacked(file))
-  const { recordingLines } = GRADE_LIMITS
-  if (text.split('\n', recordingLines + 2).length > recordingLines + 1)
-    throw new HalabError('too-big', `${file.path} has more than ${recordingLines} lines.`, {
-      hint: 'Submit the recording of a shorter run.',
-    })
-  const { head, lines } = parseRecording(text)
+  const { head, lines } = await readRecording(new Blob([new Uint8Array(file.content)]), file.path)
   const { id } = lab.spec
   if (head.lab !== id)
     throw new HalabError('other-lab', `${file.path} is a run of ${head.lab.slice(0, 60)}.`, {
@@ -46,18 +37,5 @@ export async function judgeRecording(
     selfReported: true,
     notes: taken.length > 0 ? [{ code: 'recorded-verdicts', message }] : [],
     run: { name: head.name.slice(0, 60), seed: Number.isInteger(head.seed) ? head.seed : 0 },
-  }
-}
-
-function unpacked({ path, content }: SubmittedFile): Buffer {
-  if (content[0] !== 0x1f || content[1] !== 0x8b) return content
-  try {
-    return gunzipSync(content, { maxOutputLength: GRADE_LIMITS.recordingBytes })
-  } catch (cause) {
-    const hint = 'Submit the file that `halab record NAME --out run.jsonl.gz` writes.'
-    const mib = GRADE_LIMITS.recordingBytes / 2 ** 20
-    throw cause instanceof RangeError
-      ? new HalabError('too-big', `${path} has more than ${mib} MiB when unpacked.`, { hint })
-      : new HalabError('bad-recording', `${path} cannot be unpacked.`, { hint, cause })
   }
 }

@@ -65,7 +65,9 @@ class ReplayPage extends HTMLElement {
 
   async #open(file: File | undefined) {
     if (!file) return
-    await this.#try(async () => (await import('./load.ts')).readRecording(file))
+    await this.#try(async () =>
+      (await import('../../recording/index.ts')).readRecording(file, file.name),
+    )
   }
 
   async #try(load: () => Promise<Recording>) {
