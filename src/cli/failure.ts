@@ -27,6 +27,7 @@ const USAGE_CODES: ReadonlySet<string> = new Set([
   'no-class',
   'no-roster',
   'too-big',
+  'unclear-work',
   'no-tls',
   'no-code',
   'not-halab',

@@ -7,6 +7,7 @@ import { GRADE_LIMITS } from './limits.ts'
 test.each([
   '# Ann\nversion = 1.10\n\nnodes=cp-1, cp-2\nopen =\n',
   'Version = 1.10  # checked\nNODES = cp-1, cp-2\nopen = # later\n',
+  '```ini\nversion = 1.10\nnodes = cp-1, cp-2\n```\n',
   'version: 1.10\nnodes: [cp-1, cp-2]\nopen:\n',
   '{"version": 1.10, "nodes": ["cp-1", "cp-2"], "open": ""}',
 ])('%j has two answers', (text) => {

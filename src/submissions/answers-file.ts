@@ -7,11 +7,14 @@ import { GRADE_LIMITS } from './limits.ts'
 const ASSIGNMENT = /^([\w-]+)\s*=(.*)$/s
 /** As in YAML and in a shell, a comment begins with `#` after a blank. */
 const COMMENT = /\s#.*/s
+/** Answers that were copied from a Markdown page or a chat have these lines around them. */
+const FENCE = /^ {0,3}(```|~~~)[`~]*\w* *$/gm
 
 /** Returns the answers by task, as they were written. Tasks without a value are left out. Throws `bad-answers`. */
-export function parseAnswers(text: string): ReadonlyMap<string, string> {
-  if (text.length > GRADE_LIMITS.answersChars)
+export function parseAnswers(written: string): ReadonlyMap<string, string> {
+  if (written.length > GRADE_LIMITS.answersChars)
     throw bad(`it has more than ${GRADE_LIMITS.answersChars} characters`)
+  const text = written.replace(FENCE, '')
   const lines = text
     .split('\n')
     .map((line) => line.trim())

@@ -14,7 +14,7 @@ export function gradesCsv({ submissions }: GradeReport, tasks: readonly TaskSumm
 
 /** What could not be graded has an empty cell, because 0 would be a grade. */
 function lineOf(result: SubmissionResult, all: readonly TaskSummary[]): Cell[] {
-  const { id, learner, status, code, message, score, max, tasks, notes } = result
+  const { id, learner, origin, status, code, message, score, max, tasks, notes } = result
   const pointsOf = (task: TaskSummary): Cell => {
     const graded = tasks.find((each) => each.id === task.id)
     return (graded ?? result).status === 'error' ? '' : (graded?.points ?? 0)
@@ -28,8 +28,8 @@ function lineOf(result: SubmissionResult, all: readonly TaskSummary[]): Cell[] {
   return [
     ...[
       id,
-      learner?.name ?? '',
-      learner?.lms ?? '',
+      (origin ?? learner)?.name ?? '',
+      origin?.platform ?? learner?.lms ?? '',
       learner?.id ?? '',
       learner?.late ? 'late' : '',
     ],

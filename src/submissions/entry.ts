@@ -4,6 +4,7 @@ import type { Stats } from 'node:fs'
 import { lstat, readdir, readFile, stat } from 'node:fs/promises'
 import { basename, resolve } from 'node:path'
 import { HalabError } from '../errors.ts'
+import { isEnvName } from './file-names.ts'
 
 export type Entry = FileEntry | FolderEntry | OtherEntry
 
@@ -59,6 +60,6 @@ const BY_NAME = new Intl.Collator('en', { numeric: true })
 export async function entriesOf(folder: FolderEntry): Promise<Entry[]> {
   const all = await folder.list()
   return all
-    .filter(({ name }) => !CLUTTER.test(name))
+    .filter(({ name, kind }) => !CLUTTER.test(name) || (kind === 'file' && isEnvName(name)))
     .sort((a, b) => BY_NAME.compare(a.name, b.name))
 }

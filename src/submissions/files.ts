@@ -13,6 +13,8 @@ export interface SubmittedFile {
 
 export interface SubmittedFiles {
   readonly files: readonly SubmittedFile[]
+  /** Names of the folders that contained everything, and are not in the paths. */
+  readonly wrappers: readonly string[]
   readonly notes: readonly GradeNote[]
 }
 
@@ -50,15 +52,23 @@ export async function filesOf(entries: readonly Entry[]): Promise<SubmittedFiles
   for (const entry of entries) await add(entry, [], 'outside')
   const message = `Links and special files were left out: ${links.join(', ')}.`
   return {
-    files: unwrapped([...files].map(([path, content]) => ({ path, content }))),
+    ...unwrapped(
+      [...files].map(([path, content]) => ({ path, content })),
+      [],
+    ),
     notes: links.length > 0 ? [{ code: 'links-left-out', message }] : [],
   }
 }
 
-function unwrapped(files: readonly SubmittedFile[]): readonly SubmittedFile[] {
+function unwrapped(
+  files: readonly SubmittedFile[],
+  wrappers: readonly string[],
+): Omit<SubmittedFiles, 'notes'> {
   const folder = /^[^/]*\//.exec(files[0]?.path ?? '')?.[0]
-  if (folder === undefined || !files.every(({ path }) => path.startsWith(folder))) return files
-  return unwrapped(files.map((file) => ({ ...file, path: file.path.slice(folder.length) })))
+  if (folder === undefined || !files.every(({ path }) => path.startsWith(folder)))
+    return { files, wrappers }
+  const inside = files.map((file) => ({ ...file, path: file.path.slice(folder.length) }))
+  return unwrapped(inside, [...wrappers, folder.slice(0, -1)])
 }
 
 const tooBig = (what: string): HalabError =>

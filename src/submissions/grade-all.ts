@@ -1,15 +1,14 @@
 /** Grades submissions, several at a time. Whatever goes wrong with one of them becomes its own result. */
-import { errorBody } from '../errors.ts'
 import type { LoadedLab } from '../grading/labs/loaded-lab.ts'
 import type { Grade, SubmissionResult } from '../wire/grades.ts'
-import { filesOf, type SubmittedFile } from './files.ts'
-import type { Submission } from './find.ts'
+import { filesOf } from './files.ts'
 import type { KeptGrades } from './kept-grades.ts'
 import { loadNotes } from './load-note.ts'
-import { gradeOf, type Outcome } from './outcome.ts'
+import { gradeOf, type Outcome, problemOf } from './outcome.ts'
+import type { Submission } from './owners.ts'
 import { judgeRecording } from './recorded-work.ts'
 import { runWork, type SubmissionLab } from './run-work.ts'
-import { workOf } from './work.ts'
+import { type Work, workOf } from './work.ts'
 
 export interface Grading {
   readonly lab: LoadedLab
@@ -37,9 +36,9 @@ export async function gradeAll(
   const lane = async () => {
     for (const [at, submission] of waiting) {
       grading.signal.throwIfAborted()
-      const { id, path, learner } = submission
+      const { id, path, learner, origin, notes } = submission
       const { grade, when } = await gradeOne(submission, grading)
-      results[at] = { id, path, learner, ...grade }
+      results[at] = { id, path, learner, origin, ...grade, notes: [...notes, ...grade.notes] }
       grading.report(results[at], when)
     }
   }
@@ -57,32 +56,24 @@ async function gradeOne(
   const graded = (outcome: Outcome) =>
     gradeOf(outcome, grading.lab.spec.tasks, performance.now() - began)
   try {
-    const { files, notes } = await filesOf(entries)
+    const { files, wrappers, notes } = await filesOf(entries)
     const kept = grading.kept.of(id, files)
     const earlier = grading.fresh ? undefined : await kept.read()
     if (earlier && isFinal(earlier)) return { grade: earlier, when: 'earlier' }
-    const outcome = await outcomeOf(files, grading)
+    const outcome = await outcomeOf(workOf(files, wrappers), grading)
     const grade = graded({ ...outcome, notes: [...notes, ...(outcome.notes ?? [])] })
     // On a full disk, the grade is still reported. The next command then grades this submission again.
     await kept.write(grade).catch(() => undefined)
     return { grade, when: 'now' }
   } catch (error) {
     grading.signal.throwIfAborted()
-    const { code, message, hint } = errorBody(error, 'not-graded')
-    const said = hint ? `${message.replace(/\.?$/, '.')} ${hint}` : message
-    const problem = { status: 'error', code, message: said } as const
-    return { grade: graded({ verdicts: [], problem }), when: 'now' }
+    return { grade: graded({ verdicts: [], problem: problemOf(error) }), when: 'now' }
   }
 }
 
-async function outcomeOf(files: readonly SubmittedFile[], grading: Grading): Promise<Outcome> {
+async function outcomeOf(work: Work, grading: Grading): Promise<Outcome> {
   const { lab, timeoutMs, signal } = grading
-  const work = workOf(files)
-  if (work.kind === 'empty') {
-    const message =
-      'The submission is empty. Check that the file was saved before it was submitted.'
-    return { verdicts: [], problem: { status: 'fail', code: 'empty-submission', message } }
-  }
+  if (work.kind === 'empty') return { verdicts: [], problem: work.problem }
   if (work.kind === 'recording') return inTurn(() => judgeRecording(work.file, lab, grading))
   await using running = await grading.start()
   const outcome = await runWork(work, running, { tasks: lab.spec.tasks, timeoutMs, signal })

@@ -14,6 +14,14 @@ export const GRADE_LIMITS = {
   folderDepth: 16,
   /** How much of a submission's scripts is searched for the name of each manifest. Real scripts are far shorter. */
   searchedBytes: MIB,
+  /** Names with wildcards in these scripts, each of which is compared with all files. */
+  searchedPatterns: 100,
+  /** A longer word in a script is not a path. */
+  pathChars: 1000,
+  /** A larger manifest goes to kubectl as it is. etcd stores no object above 1.5 MiB. */
+  manifestBytes: MIB,
+  /** Gradescope's list of submitters. It has about 300 bytes for each, and more with an autograder's results. */
+  gradescopeBytes: 8 * MIB,
   /** A message or code in a result. Recordings and file names come from learners, and all results share one report. */
   messageChars: 4000,
   /** A lab has a handful of questions, and an answer has at most 1000 characters. */

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { lmsNameOf } from './lms-names.ts'
+import { lmsNameOf, lmsNamesOf } from './lms-names.ts'
 
 test.each([
   ['Jörg Müller_31_assignsubmission_file', 'moodle', 'Jörg Müller', '31', ''],
@@ -24,7 +24,7 @@ test('the name that a learner gives to a file cannot change whose file it is', (
   const file = fc.array(fc.constantFrom(...words), { minLength: 1 }).map((all) => all.join(''))
   fc.assert(
     fc.property(file, (rest) => {
-      expect(lmsNameOf(`leeann_LATE_31_907_${rest}`)).toEqual({
+      expect(lmsNameOf(`leeann_LATE_31_907_${rest}`)).toMatchObject({
         ...{ id: 'leeann_31', rest },
         learner: { lms: 'canvas', name: 'leeann', id: '31', late: true },
       })
@@ -33,4 +33,10 @@ test('the name that a learner gives to a file cannot change whose file it is', (
     }),
     { numRuns: 500 },
   )
+})
+
+test("a file in Canvas that is named like one of Blackboard stays its learner's", () => {
+  const names = ['leeann_31_907_a.sh', 'kimbo_32_908_ann_attempt_2026-03-02-10-00-00_a.sh']
+  const found = lmsNamesOf(names.map((name) => ({ kind: 'file', name })))
+  expect(found.map((each) => each?.id)).toEqual(['leeann_31', 'kimbo_32'])
 })

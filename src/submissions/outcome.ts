@@ -1,5 +1,6 @@
 /** Turns what happened to a submission into its grade. Pure. */
 import { stripVTControlCharacters } from 'node:util'
+import { errorBody } from '../errors.ts'
 import type { Grade, GradedTask, GradeNote } from '../wire/grades.ts'
 import type { TaskSummary } from '../wire/lab.ts'
 import type { TaskResult } from '../wire/results.ts'
@@ -18,6 +19,13 @@ export interface Outcome extends Partial<
 > {
   readonly verdicts: readonly TaskVerdict[]
   readonly problem?: Problem
+}
+
+/** An error that keeps a submission from being graded, with its hint. */
+export function problemOf(error: unknown): Problem {
+  const { code, message, hint } = errorBody(error, 'not-graded')
+  const said = hint ? `${message.replace(/\.?$/, '.')} ${hint}` : message
+  return { status: 'error', ...shortened({ code, message: said }) }
 }
 
 export function gradeOf(outcome: Outcome, all: readonly TaskSummary[], ms: number): Grade {

@@ -37,8 +37,8 @@ async function graded(
     kind: 'lab',
     files: [],
     script: 'a.sh',
-    manifests: [],
-    answers,
+    ...{ startsIn: '.', links: [], manifests: [], kustomizations: [] },
+    ...{ answers, answersPath: null },
     notes: [],
   } as const
   const { signal } = new AbortController()

@@ -1,20 +1,34 @@
 /** Decides what the files of a submission are: its script, manifests, answers or recording. Pure. */
-import { basename, dirname } from 'node:path'
+import { basename } from 'node:path'
 import { HalabError } from '../errors.ts'
 import { textOf } from '../text-file.ts'
 import type { GradeNote } from '../wire/grades.ts'
 import {
   isAnswersName,
-  isMainScriptName,
+  isEnvName,
+  isKustomizationName,
   isManifestName,
   isRecordingName,
   isScriptName,
 } from './file-names.ts'
 import type { SubmittedFile } from './files.ts'
+import { kustomizedOf } from './kustomize.ts'
 import { GRADE_LIMITS } from './limits.ts'
+import { pathsOf } from './listed.ts'
+import {
+  calledFrom,
+  expectedOf,
+  mainOf,
+  startFolderOf,
+  terminalNotes,
+  topmost,
+} from './main-script.ts'
+import { withoutServerFields } from './manifest-text.ts'
+import type { Problem } from './outcome.ts'
+import { mentionsIn, namesFile, reaches, withTopFolder } from './script-paths.ts'
 
 export type Work =
-  | { readonly kind: 'empty' }
+  | { readonly kind: 'empty'; readonly problem: Problem }
   | { readonly kind: 'recording'; readonly file: SubmittedFile }
   | LabWork
 
@@ -24,28 +38,51 @@ export interface LabWork {
   /** All files. Scripts, manifests and answers are in UTF-8 and have Linux line ends. */
   readonly files: readonly SubmittedFile[]
   readonly script: string | null
+  /** The folder in which the script starts. */
+  readonly startsIn: string
+  /** Names under which the script expects the folder of its files. They become links to the home folder. */
+  readonly links: readonly string[]
   /** Paths of the manifests that halab applies, in their order. */
   readonly manifests: readonly string[]
+  /** Folders that halab applies with `kubectl apply -k`, after the manifests. */
+  readonly kustomizations: readonly string[]
   /** The text of the file `answers`. */
   readonly answers: string | null
+  readonly answersPath: string | null
   readonly notes: readonly GradeNote[]
 }
 
-/** Throws `nothing-to-run`, `several-scripts`, `several-recordings`. */
-export function workOf(submitted: readonly SubmittedFile[]): Work {
-  const files = submitted.map((file) => (isText(file) ? forLinux(file) : file))
+const EMPTY: Problem = {
+  status: 'fail',
+  code: 'empty-submission',
+  message: 'The submission is empty. Check that the file was saved before it was submitted.',
+}
+
+/** Throws `nothing-to-run`, `several-scripts`, `several-recordings`, `bad-kustomization`. */
+export function workOf(
+  submitted: readonly SubmittedFile[],
+  wrappers: readonly string[] = [],
+): Work {
+  const texts = submitted.map((file) => (isText(file) ? forLinux(file) : file))
+  const files = forThisLab(texts)
   const filled = files.filter(({ content }) => /\S/.test(content.toString('latin1')))
-  if (filled.length === 0) return { kind: 'empty' }
+  if (filled.length === 0) return { kind: 'empty', problem: EMPTY }
   const scripts = filled.filter(isScript)
   const script = mainOf(scripts)
-  const commands = commandsIn(scripts)
-  const manifests = filled.filter(isManifest).filter((file) => !isNamedIn(commands, file))
+  const called = mentionsIn(calledFrom(script, scripts).map(({ content }) => content))
+  const links = expectedOf(wrappers, called)
+  const mentions = withTopFolder(called, links)
+  const { folders: kustomizations, used } = kustomizedOf(filled, mentions)
+  // A script that names a manifest or its folder decides itself when and where the manifest is used.
+  const manifests = filled
+    .filter((file) => isManifest(file) && !used.has(file.path) && !reaches(mentions, file.path))
+    .map(({ path }) => path)
+  const isIdle = !script && manifests.length === 0 && kustomizations.length === 0
   const recordings = filled.filter(isRecording)
-  if (!script && manifests.length === 0 && recordings.length > 0)
-    return { kind: 'recording', file: onlyRecording(recordings) }
+  if (isIdle && recordings.length > 0) return { kind: 'recording', file: onlyRecording(recordings) }
   const [answers] = topmost(filled.filter(({ path }) => isAnswersName(basename(path))))
-  if (!script && manifests.length === 0 && !answers)
-    throw new HalabError('nothing-to-run', `halab cannot run ${listed(filled)}.`, {
+  if (isIdle && !answers)
+    throw new HalabError('nothing-to-run', `halab cannot run ${pathsOf(filled)}.`, {
       hint: 'Submit a shell script (.sh), manifests (.yaml), a file named answers, or a recording.',
     })
   const unused = filled.filter(
@@ -53,24 +90,42 @@ export function workOf(submitted: readonly SubmittedFile[]): Work {
       (isRecording(file) || isScript(file) || isAnswersName(basename(file.path))) &&
       file !== script &&
       file !== answers &&
-      !isNamedIn(commands, file),
+      !namesFile(mentions, file.path),
   )
-  const converted = files.filter((file, at) => file !== submitted[at])
+  const converted = texts.filter((file, at) => file !== submitted[at])
+  const saved = files.filter((file, at) => file !== texts[at])
   return {
-    kind: 'lab',
-    files,
+    ...{ kind: 'lab', files, links, manifests, kustomizations },
     script: script?.path ?? null,
-    manifests: manifests.map(({ path }) => path),
+    startsIn: script ? startFolderOf(script, files) : '.',
     answers: answers?.content.toString() ?? null,
+    answersPath: answers?.path ?? null,
     notes: [
       ...noteOn(converted, 'saved-on-windows', 'Windows line ends or encodings were converted in'),
+      ...noteOn(
+        saved,
+        'saved-from-cluster',
+        'Fields of another cluster, such as uid, were removed from',
+      ),
       ...noteOn(unused, 'files-not-used', 'halab did not run or judge'),
+      ...terminalNotes(mentions),
     ],
   }
 }
 
+/** Files stay the same object unless they change. Parsing YAML is slow, so all manifests share one limit. */
+function forThisLab(files: readonly SubmittedFile[]): SubmittedFile[] {
+  let left: number = GRADE_LIMITS.manifestBytes
+  return files.map((file) => {
+    if (!isManifest(file) || file.content.length > left) return file
+    left -= file.content.length
+    const content = withoutServerFields(file.content)
+    return content ? { ...file, content } : file
+  })
+}
+
 const noteOn = (files: readonly SubmittedFile[], code: string, words: string): GradeNote[] =>
-  files.length > 0 ? [{ code, message: `${words} ${listed(files)}.` }] : []
+  files.length > 0 ? [{ code, message: `${words} ${pathsOf(files)}.` }] : []
 
 const startOf = ({ content }: SubmittedFile): string => textOf(content.subarray(0, 200))
 
@@ -87,7 +142,10 @@ const isRecording = (file: SubmittedFile): boolean =>
 
 function isText(file: SubmittedFile): boolean {
   const name = basename(file.path)
-  return isScript(file) || isManifestName(name) || isAnswersName(name)
+  return (
+    isScript(file) ||
+    [isManifestName, isAnswersName, isKustomizationName, isEnvName].some((is) => is(name))
+  )
 }
 
 /** Returns the same object if the file needs no change. */
@@ -102,53 +160,14 @@ function forLinux(file: SubmittedFile): SubmittedFile {
   return { ...file, content: Buffer.from(hasLineFeeds ? text : text.replaceAll('\r', '\n')) }
 }
 
-function mainOf(scripts: readonly SubmittedFile[]): SubmittedFile | undefined {
-  const named = scripts.filter(({ path }) => isMainScriptName(basename(path)))
-  const candidates = topmost(named.length > 0 ? named : scripts)
-  if (candidates.length <= 1) return candidates[0]
-  throw new HalabError('several-scripts', `It is unclear which to run: ${listed(candidates)}.`, {
-    hint: 'Name one of them solution.sh. It can call the others.',
-  })
-}
-
 function onlyRecording(recordings: readonly SubmittedFile[]): SubmittedFile {
   const [first, second] = recordings
   if (first && !second) return first
-  throw new HalabError('several-recordings', `It is unclear which counts: ${listed(recordings)}.`, {
-    hint: 'Submit one recording.',
-  })
-}
-
-/** The text of the scripts without the lines that are comments. */
-function commandsIn(scripts: readonly SubmittedFile[]): string {
-  return scripts
-    .map(({ content }) => content.toString('utf8', 0, GRADE_LIMITS.searchedBytes))
-    .join('\n')
-    .slice(0, GRADE_LIMITS.searchedBytes)
-    .replace(/^[ \t]*#.*/gm, '')
-}
-
-/** A script that names a manifest or its folder decides itself when and where the manifest is used. */
-function isNamedIn(commands: string, { path }: SubmittedFile): boolean {
-  const folder = dirname(path)
-  const names = [basename(path), ...(folder === '.' ? [] : [`${folder}/`, `-f ${folder}`])]
-  return names.some((name) => mentions(commands, name))
-}
-
-/** `web.yaml` does not mention `b.yaml`. */
-function mentions(commands: string, name: string): boolean {
-  const before = commands.split(name).slice(0, -1)
-  return before.some((text) => !/[\p{L}\p{N}_-]/u.test(text.slice(-1)))
-}
-
-function topmost(files: readonly SubmittedFile[]): SubmittedFile[] {
-  const depthOf = ({ path }: SubmittedFile) => path.split('/').length
-  const least = Math.min(...files.map(depthOf))
-  return files.filter((file) => depthOf(file) === least)
-}
-
-function listed(files: readonly SubmittedFile[]): string {
-  const shown = files.slice(0, 5).map(({ path }) => path)
-  const more = files.length - shown.length
-  return shown.join(', ') + (more > 0 ? ` and ${more} more` : '')
+  throw new HalabError(
+    'several-recordings',
+    `It is unclear which counts: ${pathsOf(recordings)}.`,
+    {
+      hint: 'Submit one recording.',
+    },
+  )
 }

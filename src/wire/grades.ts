@@ -16,8 +16,38 @@ export interface SubmissionResult extends Grade {
   readonly id: string
   /** The file or folder, beginning with the path that was given to the command. */
   readonly path: string
-  /** Null if the path is not named as in the bulk download of a learning platform. */
+  /** Null if the path is not named as in a bulk download of Moodle or Canvas. */
   readonly learner: LmsLearner | null
+  /** Null if the submission is from no known platform. Earlier versions of halab do not write this field. */
+  readonly origin?: Origin | null
+}
+
+export interface Origin {
+  readonly platform: 'moodle' | 'canvas' | 'blackboard' | 'brightspace' | 'gradescope'
+  /** The name of the learner or group. Empty if the download does not have it. */
+  readonly name: string
+}
+
+/** The output of `halab grade --list --json`. */
+export interface SubmissionList extends Omit<GradeReport, 'submissions'> {
+  readonly submissions: readonly ListedSubmission[]
+}
+
+/** All paths except `path` are within the submission. */
+export interface ListedSubmission extends Pick<
+  SubmissionResult,
+  'id' | 'path' | 'learner' | 'origin' | 'notes' | 'script'
+> {
+  readonly files: readonly string[]
+  /** Files for `kubectl apply -f`, then folders for `kubectl apply -k`. */
+  readonly manifests: readonly string[]
+  readonly kustomizations: readonly string[]
+  /** The folder in which the script starts. */
+  readonly startsIn: string | null
+  readonly answers: string | null
+  readonly recording: string | null
+  /** The result that the submission would get without a lab. */
+  readonly problem: (GradeNote & { readonly status: 'fail' | 'error' }) | null
 }
 
 /** A learner or a group, as far as the names in a bulk download identify them. */

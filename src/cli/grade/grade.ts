@@ -13,15 +13,18 @@ import {
   gradeAll,
   gradesCsv,
   gradesJunit,
+  type Layout,
+  listSubmission,
   openKeptGrades,
 } from '../../submissions/index.ts'
-import type { GradeReport } from '../../wire/grades.ts'
+import type { GradeReport, ListedSubmission } from '../../wire/grades.ts'
 import { counted } from '../../words.ts'
 import type { ForCourse } from '../course-option.ts'
 import { EXIT } from '../exit.ts'
 import { type Io, note, print, printJson } from '../io.ts'
 import { mustBeWritable, writeOutput } from '../output-file.ts'
 import { prepareLabsFor, startLab } from './labs.ts'
+import { renderList } from './render-list.ts'
 import { renderProgress, renderReport } from './render.ts'
 
 export interface GradeOptions extends ForCourse {
@@ -35,6 +38,7 @@ export interface GradeOptions extends ForCourse {
   readonly csv?: string
   readonly one?: boolean
   readonly each?: boolean
+  readonly list?: boolean
   readonly fresh?: boolean
   readonly sharedUser?: boolean
 }
@@ -42,6 +46,7 @@ export interface GradeOptions extends ForCourse {
 /** Returns 3 if a submission has an `error`, otherwise 1 if one has failed. */
 export async function grade(options: GradeOptions, io: Io, signal: AbortSignal): Promise<number> {
   const lab = await loadLab(options.course ?? checkoutDir, options.lab)
+  if (options.list) return list(lab, options, io, signal)
   const report = await reportOf(lab, options, io, signal)
   if (io.json) printJson(io, report)
   else print(io, renderReport(report, io.stdout))
@@ -54,6 +59,28 @@ export async function grade(options: GradeOptions, io: Io, signal: AbortSignal):
   return statuses.has('fail') ? EXIT.no : EXIT.done
 }
 
+/** Returns 3 if a submission cannot be graded. */
+async function list(
+  lab: LoadedLab,
+  options: GradeOptions,
+  io: Io,
+  signal: AbortSignal,
+): Promise<number> {
+  const found = await findSubmissions(options.work, layoutOf(options))
+  const submissions: ListedSubmission[] = []
+  for (const each of found.submissions) {
+    signal.throwIfAborted()
+    submissions.push(await listSubmission(each))
+  }
+  const { id, title } = lab.spec
+  const listed = { version: 1, lab: id, title, submissions, skipped: found.skipped } as const
+  if (io.json) printJson(io, listed)
+  else print(io, renderList(listed, io.stdout))
+  return submissions.some(({ problem }) => problem?.status === 'error') ? EXIT.failed : EXIT.done
+}
+
+const layoutOf = ({ one, each }: GradeOptions): Layout => (one ? 'one' : each ? 'each' : 'guess')
+
 async function reportOf(
   lab: LoadedLab,
   options: GradeOptions,
@@ -64,8 +91,7 @@ async function reportOf(
   const timeoutMs = timeoutMsOf(options)
   const { id, title } = lab.spec
   requireEngine(lab.spec, 'namespaces')
-  const layout = options.one ? 'one' : options.each ? 'each' : 'guess'
-  const { submissions, skipped } = await findSubmissions(options.work, layout)
+  const { submissions, skipped } = await findSubmissions(options.work, layoutOf(options))
   for (const file of [options.junit, options.csv])
     if (file !== undefined) await mustBeWritable(file)
   const labs = { spec: lab.spec, course, sharedUser }

@@ -12,7 +12,8 @@ Each submission runs on a fresh lab. After an interruption, the same command con
 docs/grading.md explains what learners can submit.
 Examples:
   halab grade failover-timing solution.sh                    one script
-  halab grade backup-restore download.zip --csv grades.csv   a bulk download of Moodle or Canvas`
+  halab grade backup-restore download.zip --list             who has submitted what
+  halab grade backup-restore download.zip --csv grades.csv   the bulk download of a platform`
 
 export function addGradeCommand(command: AddCommand, io: Io, end: End): void {
   command('grade <lab> <work...>', 'grade submitted scripts, manifests and recorded runs')
@@ -22,6 +23,12 @@ export function addGradeCommand(command: AddCommand, io: Io, end: End): void {
     .option('--csv <file>', 'also write the results as a spreadsheet')
     .addOption(new Option('--one', 'a folder or zip file is one submission').conflicts('each'))
     .option('--each', 'each entry of a folder or zip file is a submission')
+    .addOption(
+      new Option(
+        '--list',
+        'show the submissions and what would run, without starting a lab',
+      ).conflicts(['csv', 'junit']),
+    )
     .option('--fresh', 'grade again what an earlier command has graded')
     .option('--shared-user', 'accept labs that run under your own user')
     .addOption(courseOption())

@@ -9,7 +9,7 @@ import { table } from '../table.ts'
 /** How many lines of its output are shown for a submission that has not passed. */
 const OUTPUT_LINES = 5
 
-const inert = (text: string): string => text.replace(/[\p{Cc}\p{Bidi_Control}]+/gu, ' ')
+export const inert = (text: string): string => text.replace(/[\p{Cc}\p{Bidi_Control}]+/gu, ' ')
 
 export function renderProgress(
   result: SubmissionResult,
@@ -28,12 +28,15 @@ export function renderReport({ submissions, skipped }: GradeReport, stream: Outp
   return [
     ...submissions.map((each) => detailsOf(each, stream)),
     ...(submissions.length > 1 ? [table(submissions.map((each) => rowOf(each, stream)))] : []),
-    ...(skipped.length > 0
-      ? [`Skipped, because they are not submissions: ${inert(skipped.join(', '))}`]
-      : []),
+    ...skippedLines(skipped),
     paint(stream, 'bold', totals),
   ].join('\n\n')
 }
+
+export const skippedLines = (skipped: readonly string[]): string[] =>
+  skipped.length > 0
+    ? [`Skipped, because they are not submissions: ${inert(skipped.join(', '))}`]
+    : []
 
 function rowOf(result: SubmissionResult, stream: Output): string[] {
   const { id, status, code, score, max, selfReported, learner } = result
