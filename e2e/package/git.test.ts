@@ -13,7 +13,7 @@ const url = `git+${pathToFileURL(checkoutDir).href}#${commit}`
 
 test('after `npm install -g` of a git URL, a lab is solved in the browser', async () => {
   await using machine = await newMachine()
-  await machine.npm('install', '--global', url)
+  await machine.npm('install', '--global', '--allow-git=all', url)
   expect((await lstat(machine.installed)).isDirectory()).toBe(true)
   await machine.sharePrograms()
   await using lesson = await openFirstLesson(machine)
@@ -24,6 +24,11 @@ test('after `npm install -g` of a git URL, a lab is solved in the browser', asyn
 
 test('npx runs it from a git URL', async () => {
   await using machine = await newMachine()
-  const { stdout } = await machine.asInstaller('npx', ['--yes', url, '--version'])
+  const { stdout } = await machine.asInstaller('npx', [
+    '--yes',
+    '--allow-git=all',
+    url,
+    '--version',
+  ])
   expect(stdout).toBe(packageFile.version)
 })

@@ -92,7 +92,9 @@ async function setUp(folder: string, { ubuntu, container, halab }: Runner): Prom
   const script = (name: string, text: string) =>
     writeFile(at(`bin/${name}`), `#!/bin/sh\n${text}\n`, { mode: 0o755 })
   const installed = halab ?? (container ? join(checkoutDir, 'halab') : at('halab/halab'))
-  await script('npm', `[ "$*" = "install -g $HALAB_PACKAGE" ] && ln -s '${installed}' ${at('bin')}`)
+  // npm 12 refuses an address and a git URL without these flags.
+  const install = 'install -g --allow-remote=all --allow-git=all $HALAB_PACKAGE'
+  await script('npm', `[ "$*" = "${install}" ] && ln -s '${installed}' ${at('bin')}`)
   await script(
     'sudo',
     ubuntu === 'with-sudo'
