@@ -17,6 +17,8 @@ const read = (bytes: Buffer) => readRecording(new Blob([new Uint8Array(bytes)]),
 test.each([
   ['packed', PACKED],
   ['plain', Buffer.from(TEXT)],
+  ['without the last line end', Buffer.from(TEXT.trimEnd())],
+  ['with half a line at the end', Buffer.from(`${TEXT}{"n":`)],
   ['from PowerShell', Buffer.from(`\u{feff}${TEXT.replaceAll('\n', '\r\n')}`, 'utf16le')],
 ])('a recording is read: %s', async (_, bytes) => {
   expect(await read(bytes)).toEqual(parseRecording(TEXT))

@@ -21,7 +21,17 @@ export async function readRecording(file: Blob, name: string): Promise<Recording
   if (hasMore(text, ['\n'], lines + 1)) throw tooBig(`${name} has more than ${lines} lines.`)
   if (hasMore(text, ['{', '[', ','], values))
     throw tooBig(`${name} has more than ${values} values.`)
-  return parseRecording(text.replaceAll('\r\n', '\n'))
+  return parseRecording(withLastLineEnd(text.replaceAll('\r\n', '\n')))
+}
+
+/** An editor may drop the last line end. A last line that is whole JSON was not cut off, and still counts. */
+function withLastLineEnd(text: string): string {
+  try {
+    JSON.parse(text.slice(text.lastIndexOf('\n') + 1))
+    return `${text}\n`
+  } catch {
+    return text
+  }
 }
 
 async function beginsWith(file: Blob, bytes: readonly number[]): Promise<boolean> {

@@ -51,9 +51,14 @@ export function expectedOf(wrappers: readonly string[], mentions: Mentions): str
 }
 
 /** `scripts/run.sh` starts in the top folder if its paths, such as `manifests/web.yaml`, fit only there. */
-export function startFolderOf(script: SubmittedFile, files: readonly SubmittedFile[]): string {
+export function startFolderOf(
+  script: SubmittedFile,
+  files: readonly SubmittedFile[],
+  links: readonly string[],
+): string {
   const own = dirname(script.path)
-  const known = new Set(files.flatMap(({ path }) => [path, dirname(path)]))
+  const inTop = files.flatMap(({ path }) => [path, dirname(path)])
+  const known = new Set(['.', ...links].flatMap((link) => inTop.map((path) => join(link, path))))
   const { paths, commands } = mentionsIn([script.content])
   const fixed = paths.map((path) => path.replace(/\/[^/]*\*.*/, ''))
   const fitsIn = (folder: string) =>

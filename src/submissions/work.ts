@@ -97,7 +97,7 @@ export function workOf(
   return {
     ...{ kind: 'lab', files, links, manifests, kustomizations },
     script: script?.path ?? null,
-    startsIn: script ? startFolderOf(script, files) : '.',
+    startsIn: script ? startFolderOf(script, files, links) : '.',
     answers: answers?.content.toString() ?? null,
     answersPath: answers?.path ?? null,
     notes: [

@@ -55,3 +55,35 @@ test('a zip file from Windows passes on a lab that reaches nothing else, and is 
   expect(await readFile(csv, 'utf8')).toContain('Jörg Müller,moodle,31,,pass,ok,2,2,1,1,checked')
   expect(await readFile(junit, 'utf8')).toContain('tests="3" failures="1" errors="0"')
 }, 300_000)
+
+test('a saved object, a kustomization and a script with an alias work as they did for the learner', async () => {
+  await using halab = await halabForTests()
+  await using folder = await folderWith({
+    'saved.yaml': `apiVersion: v1
+kind: ServiceAccount
+metadata: { name: default, labels: { edited: 'yes' }, resourceVersion: '4711', uid: 1-2-3 }
+`,
+    'base/first.yaml': MANIFEST,
+    'base/kustomization.yaml': 'resources: [first.yaml]\nnameSuffix: -patched\n',
+    'manifests/map.yaml': MANIFEST,
+    'solution.sh': `set -e
+alias kd='kubectl -n default'
+kd create -f ./manifests
+kd get configmap first-patched
+kd get serviceaccount -l edited=yes -o name | grep default
+kd cordon w-1
+`,
+    answers: 'old-pod = It stays\n',
+  })
+  const { stdout } = await halab.run([
+    'grade',
+    'cordon',
+    folder.path,
+    ...COURSE,
+    '--shared-user',
+    '--json',
+  ])
+  expect((JSON.parse(stdout) as GradeReport).submissions, stdout).toMatchObject([
+    { code: 'ok', notes: [{ code: 'saved-from-cluster' }] },
+  ])
+}, 300_000)
