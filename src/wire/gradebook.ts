@@ -25,7 +25,10 @@ export interface GradebookRequest {
   readonly selfReported?: 'count' | 'omit'
   /** The labs, in the order of their columns. Default: all that have results. */
   readonly labs?: readonly GradebookLab[]
-  /** The grade for a lab whose tasks have all passed. Default: 100 for Moodle, otherwise the lab's own points. */
+  /**
+   * The grade for a lab whose tasks have all passed. Default: 100 for Moodle, otherwise the lab's own points. An
+   * assignment that Canvas already has, such as `Quorum (1234)`, has no default.
+   */
   readonly outOf?: number
   /** By what Moodle finds people. Default: what most of them have in the roster. */
   readonly identifyBy?: Identifier

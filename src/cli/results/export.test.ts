@@ -89,7 +89,16 @@ test('submissions from Canvas go back to their users, with or without a roster',
   const work = [from('canvas', 'hillann', '31', 3), from('canvas', 'müllerjörg', '32', 1)]
   const graded = await file('canvas.json', reportText('tour', ...work))
   for (const more of [[], ['--roster', roster]]) {
-    const options = ['--format', 'canvas', '--lab', 'tour=Tour (9)', '--from', graded]
+    const options = [
+      '--format',
+      'canvas',
+      '--lab',
+      'tour=Tour (9)',
+      '--out-of',
+      '3',
+      '--from',
+      graded,
+    ]
     const { stdout } = await exported(...options, ...more)
     expect(importIntoCanvas(stdout, USERS)).toEqual({ '31: 9': 3, '32: 9': 1 })
   }
@@ -116,6 +125,7 @@ test('wrong input is refused with its reason', async () => {
     [['--from', folder], 'could not be read'],
     [['--from', good, '--format', 'moodle'], 'Name the file with --roster.'],
     [['--from', good, '--lab', 'tuor'], 'Did you mean tour?'],
+    [['--from', good, '--format', 'canvas', '--lab', 'tour=T (9)'], '(--out-of)'],
     [['--from', good, '--json'], 'does not print JSON'],
     [['--from', good, '--out-of', '7,5'], 'such as 10 or 7.5'],
     [['--roster', roster], 'works only with --from'],
@@ -149,6 +159,15 @@ test('a user of Canvas who is in two downloads gets one line, with the better re
     id: `download-${score}/hillann_31_90_a.sh`,
   }))
   const graded = await file('twice.json', reportText('tour', ...work))
-  const { stdout } = await exported('--format', 'canvas', '--lab', 'tour=T (9)', '--from', graded)
+  const { stdout } = await exported(
+    '--format',
+    'canvas',
+    '--lab',
+    'tour=T (9)',
+    '--out-of',
+    '3',
+    '--from',
+    graded,
+  )
   expect(importIntoCanvas(stdout, USERS)).toEqual({ '31: 9': 3 })
 })

@@ -17,7 +17,7 @@ export function gradedSheet(reports: readonly GradeReport[]): Omit<Sheet, 'roste
       .map(({ lab, work: { score, max, gradedAt: at, selfReported } }) => ({
         ...{ lab, score, max, at, selfReported },
       }))
-    return its.slice(0, 1).map(({ work }) => ({ ...learnerOf(work), results }))
+    return its.slice(0, 1).map(({ work }) => ({ ...learnerOf(work), isSubmitted: true, results }))
   })
   const ungraded = all
     .filter(({ work }) => work.status === 'error')

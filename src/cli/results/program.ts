@@ -15,7 +15,7 @@ The results are those of the class on this machine's server or, with --from, tho
 People who are not in the roster are left out and listed. docs/gradebooks.md explains the imports.
 Examples:
   halab results export grades.csv --format moodle
-  halab results export grades.csv --format canvas --lab 'etcd-quorum=Quorum (1234)'
+  halab results export grades.csv --format canvas --lab 'etcd-quorum=Quorum (1234)' --out-of 10
   halab results export grades.csv --format moodle --from graded.json --roster people.csv`
 
 export function addResultsCommands(command: AddCommand, io: Io, end: End): void {
@@ -35,7 +35,7 @@ export function addResultsCommands(command: AddCommand, io: Io, end: End): void 
     .option('--lab <lab[=title]>', 'only this lab, with the title of its column; repeatable', labs)
     .option(
       '--out-of <points>',
-      'the grade for a whole lab; by default 100 for Moodle, otherwise the lab’s points',
+      'the maximum grade on the platform; by default 100 for Moodle, otherwise the lab’s points',
       points,
     )
     .addOption(

@@ -10,7 +10,7 @@ export interface Format {
   /** The grade for a whole lab, unless the instructor chooses one. Default: the lab's own points. */
   readonly outOf?: number
   /** Says why the platform could not find this person; undefined if it can. */
-  readonly lacks?: (person: RosterPerson) => string | undefined
+  readonly lacks?: (row: Row) => string | undefined
   readonly write: (table: Table) => string
   readonly warnings?: (table: Table) => readonly string[]
 }

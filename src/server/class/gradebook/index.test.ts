@@ -27,19 +27,25 @@ test('Moodle gets grades out of 100, only of people whom it knows', () => {
     ...{ '1: etcd-quorum': 100, '2: etcd-quorum': null, '3: etcd-quorum': null },
   })
   expect(reasons(book)).toEqual(['@Guest: not-in-roster', '李 明, PhD: self-reported'])
-  expect(book.warnings).toEqual([expect.stringContaining('export one lab at a time')])
+  expect(book.warnings).toEqual([
+    expect.stringContaining('must be 100 for “tour”, “etcd-quorum”'),
+    expect.stringContaining('export one lab at a time'),
+  ])
 })
 
 test('Canvas gets the points of one assignment, and no cell that would remove a grade', () => {
   const labs = [{ lab: 'etcd-quorum', title: 'Lab 2, "Quorum" (1234)' }]
-  const book = gradebookOf(SHEET, { format: 'canvas', labs })
+  const book = gradebookOf(SHEET, { format: 'canvas', labs, outOf: 5 })
   expect(book.content).toBe(
     '\u{feff}Student,ID,SIS User ID,SIS Login ID,Section,Lab 2 Quorum (1234)\r\n' +
       'Points Possible,,,,,5\r\n' +
       'Ann Hill,,00124,ahill,,5\r\n',
   )
   expect(importIntoCanvas(book.content, USERS)).toEqual({ '1: 1234': 5 })
-  expect(book).toMatchObject({ leftOut: [], warnings: [expect.stringContaining('00124')] })
+  expect(book).toMatchObject({
+    leftOut: [],
+    warnings: [expect.stringContaining('must be 5 for'), expect.stringContaining('00124')],
+  })
 })
 
 test('Canvas does not take a number of the school for its own number of another user', () => {
@@ -98,7 +104,7 @@ test('a person who would stop the import into Moodle is left out', () => {
   ])
   expect(gradebookOf(sheet, { format: 'moodle', identifyBy: 'number', outOf: 200 })).toMatchObject({
     content: '\u{feff}ID number,Name,tour\r\n7,Ann,100\r\n',
-    warnings: [expect.stringContaining('above 100')],
+    warnings: [expect.stringContaining('must be 200 for “tour”')],
   })
 })
 
@@ -123,6 +129,57 @@ test.each<[string, readonly Partial<Entry>[], readonly string[], readonly string
   const entries = given.map((each) => ({ name: 'x', results: [result('tour', 1, 3)], ...each }))
   const file = asJson({ labs: ['tour'], roster, entries })
   expect([file.people.map(({ name }) => name), reasons(file)]).toEqual([found, leftOut])
+})
+
+test('grades for Canvas are never written without a word about the maximum', () => {
+  const titled = (title: string) =>
+    gradebookOf(SHEET, { format: 'canvas', labs: [{ lab: 'etcd-quorum', title }] })
+  for (const title of ['Quorum (1234)', 'Quorum (1234) ', '"Quorum (1234)"'])
+    expect(() => titled(title)).toThrow('in Canvas are not known')
+  expect(titled('Quorum').warnings).toContainEqual(
+    expect.stringContaining('Canvas does not scale grades, so its maximum must be 5 for “Quorum”'),
+  )
+})
+
+test('people whom the platform cannot tell apart are left out', () => {
+  const cased = seated(person('A', { email: 'a@x.org' }), person('B', { email: 'A@x.org' }))
+  expect(gradebookOf(cased, { format: 'moodle' }).people).toBe(0)
+  expect(gradebookOf(seated(person('Li'), person('Li')), { format: 'canvas' }).people).toBe(0)
+})
+
+const submitted = (...work: (readonly [name: string, lab: string])[]): Sheet => ({
+  labs: ['tour', 'etcd-quorum'],
+  roster: [
+    person('Ann Hill', { email: 'ahill@example.org', number: '00124', login: 'annh' }),
+    person('Ben Ray', { number: '2026' }),
+  ],
+  entries: work.map(([name, lab]) => ({ name, isSubmitted: true, results: [result(lab, 1, 3)] })),
+})
+
+test.each(['Team A-Ann Hill', 'tour-annh', 'lab1_00124', 'ahill', 'lab1_ahill@example.org'])(
+  'the submission %s is found, and listed for a check',
+  (name) => {
+    expect(gradebookOf(submitted([name, 'tour']), { format: 'csv' })).toMatchObject({
+      people: 1,
+      warnings: [`“${name}” was taken for Ann Hill (ahill@example.org).`],
+    })
+  },
+)
+
+test.each([
+  ['Ann Hill and Ben Ray', 'ambiguous'],
+  ['Team A-Joann Hill', 'not-in-roster'],
+  ['jo.ahill@example.org', 'not-in-roster'],
+  ['tour-2026', 'not-in-roster'],
+])('the submission %s is left out as %s', (name, code) => {
+  expect(reasons(asJson(submitted([name, 'tour'])))).toEqual([`${name}: ${code}`])
+})
+
+test('submissions with different names are one person only if their labs differ', () => {
+  const linesWith = (lab: string) =>
+    asJson(submitted(['tour-annh', 'tour'], ['second-annh', lab])).people
+  expect(linesWith('etcd-quorum').map(({ results }) => results.length)).toEqual([2])
+  expect(linesWith('tour')).toEqual([])
 })
 
 test('a learner cannot get the line of a seated person by typing that name', () => {
@@ -155,7 +212,11 @@ test('with any names and titles, no cell is a formula, and both importers get th
     }))
     const labs = [{ lab: 'tour', title: `${words} (9)` }]
     const [moodle = '', canvas = '', csv = ''] = (['moodle', 'canvas', 'csv'] as const).map(
-      (format) => gradebookOf({ labs: ['tour'], roster: users, entries }, { format, labs }).content,
+      (format) =>
+        gradebookOf(
+          { labs: ['tour'], roster: users, entries },
+          { format, labs, outOf: format === 'canvas' ? 4 : undefined },
+        ).content,
     )
     const scores = given.map(({ score }) => score)
     expect(Object.values(importIntoMoodle(moodle, users))).toEqual(scores.map((n) => n * 25))

@@ -8,12 +8,11 @@ import type {
 } from '../../../wire/gradebook.ts'
 import { canvas } from './canvas.ts'
 import type { FormatFor } from './format.ts'
-import { matchEntries } from './match.ts'
+import { matchEntries, unsureWarnings } from './match.ts'
 import { moodle } from './moodle.ts'
 import { csv, json } from './plain.ts'
 import type { Sheet } from './sheet.ts'
 import { chosenLabs, scaled, withoutSelfReported } from './table.ts'
-import { someOf } from './warnings.ts'
 
 export type { Entry, Sheet } from './sheet.ts'
 
@@ -38,18 +37,18 @@ export function gradebookOf(sheet: Sheet, request: GradebookRequest): Gradebook 
   const { platform } = format
   if (platform && sheet.roster === null && !matched.rows.every(platform.findsWithoutRoster))
     throw noRoster(platform.name)
-  const unknown = counted.rows.flatMap(({ person }): LeftOut[] => {
-    const why = format.lacks?.(person)
-    return why === undefined ? [] : [{ name: person.name, code: 'no-identifier', why }]
+  const unknown = counted.rows.flatMap((row): LeftOut[] => {
+    const why = format.lacks?.(row)
+    return why === undefined ? [] : [{ name: row.person.name, code: 'no-identifier', why }]
   })
-  const rows = counted.rows.filter(({ person }) => format.lacks?.(person) === undefined)
+  const rows = counted.rows.filter((row) => format.lacks?.(row) === undefined)
 
   const ungraded = (sheet.ungraded ?? [])
     .filter(isChosen)
     .map(({ name, why }): LeftOut => ({ name, code: 'not-graded', why }))
   const leftOut = [...ungraded, ...matched.leftOut, ...counted.leftOut, ...unknown]
   const table = { ...scaled(rows, labs, request.outOf ?? format.outOf), leftOut }
-  const byName = matched.byName.filter((name) => rows.some(({ person }) => person.name === name))
+  const written = new Set(rows.map(({ person }) => person))
   return {
     fileName: format.fileName,
     content: format.write(table),
@@ -57,7 +56,7 @@ export function gradebookOf(sheet: Sheet, request: GradebookRequest): Gradebook 
     labs: table.columns.map(({ lab }) => lab),
     leftOut,
     warnings: [
-      ...(byName.length > 0 ? [`Found in the roster only by name: ${someOf(byName)}.`] : []),
+      ...unsureWarnings(matched.unsure.filter(({ person }) => written.has(person))),
       ...(format.warnings?.(table) ?? []),
     ],
   }

@@ -1,15 +1,26 @@
 /** Finds in the roster to whom results belong. If it cannot be sure, it leaves the results out. */
 import type { RosterPerson } from '../../../wire/class-api.ts'
 import type { LeftOut } from '../../../wire/gradebook.ts'
-import { identifiersOf, keyOf, nameKey } from '../roster/identity.ts'
+import { type Found, searchIn } from './search.ts'
 import type { Entry, Row } from './sheet.ts'
+import { someOf } from './warnings.ts'
 
 export interface Matched {
   /** One for each person, with the results of all their entries. */
   readonly rows: readonly Row[]
   readonly leftOut: readonly LeftOut[]
-  /** Names of the people who were found by nothing but their name. */
-  readonly byName: readonly string[]
+  /** The entries that were not found by an identifier, so that the instructor should check them. */
+  readonly unsure: readonly Unsure[]
+}
+
+interface Unsure extends Pick<Found, 'by'> {
+  /** The entry's name. */
+  readonly name: string
+  readonly person: RosterPerson
+}
+
+interface Claim extends Found {
+  readonly entry: Entry
 }
 
 /** `everybody` also has the entries without results: their lines of the roster are taken. */
@@ -18,65 +29,74 @@ export function matchEntries(
   roster: readonly RosterPerson[] | null,
 ): Matched {
   const entries = everybody.filter(({ results }) => results.length > 0)
-  if (roster === null) return { rows: entries.map(unlisted), leftOut: [], byName: [] }
+  if (roster === null) return { rows: entries.map(unlisted), leftOut: [], unsure: [] }
   const seated = new Set(everybody.map(({ listed }) => listed))
-  const free = roster.filter((person) => !seated.has(person))
-  const withIdentifier = indexOf(free, identifiersOf)
-  const withName = indexOf(free, ({ name }) => [nameKey(name), ...joinedNames(name)])
-
-  const found = entries.map((entry) => {
-    if (entry.listed) return { entry, people: [entry.listed], isByName: false }
-    const people = withIdentifier(keyOf(entry.identifier ?? ''))
-    if (people.length > 0) return { entry, people, isByName: false }
-    return { entry, people: withName(nameKey(entry.name)), isByName: true }
+  const search = searchIn(roster)
+  const found = entries.map((entry): Claim => {
+    if (entry.listed) return { entry, people: [entry.listed], by: 'identifier' }
+    const { people, by } = search(entry)
+    return { entry, by, people: people.filter((person) => !seated.has(person)) }
   })
   const rows: Row[] = []
   const leftOut: LeftOut[] = []
-  const byName: string[] = []
+  const unsure: Unsure[] = []
   const claims = Map.groupBy(found, ({ people }) => (people.length === 1 ? people[0] : undefined))
   for (const [person, its] of claims) {
-    // Two entries with the same name may be two people, of whom only one is in the roster.
-    const sure = its.filter(({ isByName }) => person && (!isByName || its.length === 1))
+    const isOne = areOneLearner(its.map(({ entry }) => entry))
+    const sure = its.filter(({ by }) => person && (by === 'identifier' || isOne))
     for (const { entry, people } of its.filter((each) => !sure.includes(each)))
-      leftOut.push({ name: entry.name, ...reasonFor(people.length) })
-    const [first] = sure
-    if (!person || !first) continue
-    const results = sure.flatMap(({ entry }) => entry.results)
-    rows.push({ person, canvasId: first.entry.canvasId, results })
-    if (first.isByName) byName.push(person.name)
+      leftOut.push({ name: entry.name, ...reasonFor(people) })
+    if (!person || sure.length === 0) continue
+    const canvasId = sure.find(({ entry }) => entry.canvasId)?.entry.canvasId
+    rows.push({ person, canvasId, results: sure.flatMap(({ entry }) => entry.results) })
+    for (const { entry, by } of sure)
+      if (by !== 'identifier') unsure.push({ name: entry.name, person, by })
   }
-  return { rows, leftOut, byName }
+  return { rows, leftOut, unsure }
 }
 
-function reasonFor(found: number): Omit<LeftOut, 'name'> {
-  if (found === 0) return { code: 'not-in-roster', why: 'This person is not in the roster.' }
+/**
+ * Two entries with the same name may be two people, of whom only one is in the roster. Submissions for different labs
+ * are the exception, because a platform puts the name of each assignment around the learner's.
+ */
+function areOneLearner(entries: readonly Entry[]): boolean {
+  if (entries.length === 1) return true
+  const labs = entries.flatMap(({ results }) => [...new Set(results.map(({ lab }) => lab))])
+  return (
+    entries.every(({ isSubmitted }) => isSubmitted) &&
+    entries.filter(({ canvasId }) => canvasId).length <= 1 &&
+    new Set(labs).size === labs.length
+  )
+}
+
+function reasonFor(people: readonly RosterPerson[]): Omit<LeftOut, 'name'> {
+  if (people.length === 0)
+    return { code: 'not-in-roster', why: 'This person is not in the roster.' }
   const why =
-    found === 1
+    people.length === 1
       ? 'Other results belong to the same person in the roster.'
-      : `${found} people in the roster could be meant.`
+      : `${people.length} people in the roster could be meant: ${someOf(people.map(labelOf))}.`
   return { code: 'ambiguous', why }
+}
+
+/** Says who was found without an identifier. Each person found by a part of a name has a sentence of their own. */
+export function unsureWarnings(unsure: readonly Unsure[]): readonly string[] {
+  const byName = new Set(unsure.flatMap(({ by, person }) => (by === 'name' ? person : [])))
+  const names = [...byName].map(({ name }) => name)
+  return [
+    ...(names.length > 0 ? [`Found in the roster only by name: ${someOf(names)}.`] : []),
+    ...unsure
+      .filter(({ by }) => by === 'part')
+      .map(({ name, person }) => `“${name}” was taken for ${labelOf(person)}.`),
+  ]
+}
+
+function labelOf({ name, email, number, login }: RosterPerson): string {
+  const identifier = email ?? login ?? number
+  return name && identifier ? `${name} (${identifier})` : name || (identifier ?? '')
 }
 
 const unlisted = ({ name, canvasId, results }: Entry): Row => ({
   person: { name, email: null, number: null, login: null },
   ...{ canvasId, results },
 })
-
-/** Canvas names a downloaded submission `müllerjörg_…`: the last name, then the first name, without blanks. */
-function joinedNames(name: string): readonly string[] {
-  const words = name.split(/\s+/u).map((word) => word.split(/\P{L}/u).map(nameKey).join(''))
-  return words.map((_, at) => [...words.slice(at), ...words.slice(0, at)].join(''))
-}
-
-/** Returns a function that finds the people who have a key. */
-function indexOf(
-  people: readonly RosterPerson[],
-  keysOf: (person: RosterPerson) => readonly string[],
-): (key: string) => readonly RosterPerson[] {
-  const pairs = people.flatMap((person) =>
-    [...new Set(keysOf(person))].map((key) => ({ key, person })),
-  )
-  const index = Map.groupBy(pairs, ({ key }) => key)
-  index.delete('')
-  return (key) => index.get(key)?.map(({ person }) => person) ?? []
-}

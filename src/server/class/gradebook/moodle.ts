@@ -8,7 +8,7 @@ import { csvOf, looksLikeFormula } from '../../../csv.ts'
 import type { FormatFor } from './format.ts'
 import { GRADEBOOK_LIMITS } from './limits.ts'
 import { isSelfReported, resultIn, type Table } from './sheet.ts'
-import { emptyCells, fragileNumbers } from './warnings.ts'
+import { emptyCells, fragileNumbers, notScaled } from './warnings.ts'
 
 /** The titles are those that Moodle offers under “Map to”. */
 const FIELDS = {
@@ -20,20 +20,22 @@ const FIELDS = {
 export const moodle: FormatFor = ({ identifyBy }, people) => {
   const field = identifyBy ?? mostCommon(people)
   const { words } = FIELDS[field]
-  const holders = Map.groupBy(people, (person) => person[field])
+  // Moodle ignores the case of an address.
+  const keyOf = (value: string | null) => (field === 'email' ? value?.toLowerCase() : value)
+  const holders = Map.groupBy(people, (person) => keyOf(person[field]))
   return {
     fileName: 'moodle.csv',
     platform: { name: 'Moodle', findsWithoutRoster: () => false },
     outOf: GRADEBOOK_LIMITS.moodlePoints,
-    lacks({ [field]: value }) {
+    lacks({ person: { [field]: value } }) {
       if (value === null) return `The roster has no ${words} for this person.`
-      if (holders.get(value)?.length !== 1) return `Another person has the same ${words}.`
+      if (holders.get(keyOf(value))?.length !== 1) return `Another person has the same ${words}.`
       // Moodle would take the apostrophe in front of it for a part of the identifier.
       return looksLikeFormula(value) ? `The ${words} begins like a formula.` : undefined
     },
     write: (table) => write(table, field),
     warnings: (table) => [
-      ...tooHigh(table),
+      ...notScaled(table, 'Moodle'),
       ...emptyCells(table, 'Moodle'),
       ...fragileNumbers(table.rows.map(({ person }) => person[field])),
     ],
@@ -59,12 +61,4 @@ function write({ columns, rows }: Table, field: Identifier): string {
     }),
   ])
   return csvOf([[FIELDS[field].title, 'Name', ...header], ...lines])
-}
-
-function tooHigh({ columns }: Table): readonly string[] {
-  const { moodlePoints } = GRADEBOOK_LIMITS
-  if (columns.every(({ max }) => max <= moodlePoints)) return []
-  return [
-    `Moodle refuses a file with a grade above ${moodlePoints}, unless an administrator has allowed higher grades.`,
-  ]
 }

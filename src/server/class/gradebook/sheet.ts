@@ -21,6 +21,8 @@ export interface Entry {
   readonly identifier?: string
   /** Canvas's own number of the user, which it puts into the names of downloaded submissions. */
   readonly canvasId?: string
+  /** Set for submissions. One learner's may have another name in each lab. */
+  readonly isSubmitted?: true
   readonly results: readonly GradebookResult[]
 }
 

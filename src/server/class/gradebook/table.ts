@@ -28,7 +28,7 @@ export function chosenLabs(
 }
 
 /** The importers cannot read a header that has both a byte order mark and quotation marks, so titles must need none. */
-const plainTitle = (title: string): string => title.replace(/[",;\s\p{Cc}]+/gu, ' ').trim()
+export const plainTitle = (title: string): string => title.replace(/[",;\s\p{Cc}]+/gu, ' ').trim()
 
 /** Removes self-reported results, and lists the people who have lost a result or a better one by that. */
 export function withoutSelfReported(rows: readonly Row[]): {

@@ -9,6 +9,17 @@ export function someOf(names: readonly string[]): string {
   return more > 0 ? `${shown} and ${more} more` : shown
 }
 
+/** Neither importer scales a grade: 3 of 5 points become 3 of 100 if the platform has that maximum. */
+export function notScaled({ columns }: Table, platform: string): readonly string[] {
+  if (columns.length === 0) return []
+  const maxima = [...Map.groupBy(columns, ({ max }) => max)].map(
+    ([max, its]) => `${max} for ${someOf(its.map(({ title }) => `“${title}”`))}`,
+  )
+  return [
+    `${platform} does not scale grades, so its maximum must be ${maxima.join('; ')}. If ${platform} has another maximum, export again with that one.`,
+  ]
+}
+
 /** Neither importer has a cell that means “leave this grade as it is”. */
 export function emptyCells({ columns, rows }: Table, platform: string): readonly string[] {
   const names = rows.flatMap(({ person, results }) =>

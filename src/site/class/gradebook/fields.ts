@@ -40,14 +40,19 @@ export function gradebookFields(desk: Desk): GradebookFields {
   })
   const counts = el('input', { type: 'checkbox' })
 
-  const titleNote = 'For an assignment in Canvas, add its number: Quorum (1234).'
+  const titleNote =
+    'For an assignment in Canvas, add its number, as in Quorum (1234), and enter its points as the maximum grade.'
   const forOneLab = el('div', {}, field('Title of the column', title, titleNote))
   const forMoodle = el('div', {}, field('Identify people by', identifyBy))
   const element = el(
     'div',
     {},
     ...[field('Format', format), field('Lab', lab), forOneLab, forMoodle],
-    field('Maximum grade', outOf, 'If empty: 100 for Moodle, otherwise the points of each lab.'),
+    field(
+      'Maximum grade',
+      outOf,
+      'The same as in Moodle or Canvas. If empty: 100 for Moodle, otherwise the points of each lab.',
+    ),
     el('p', {}, choice('Count self-reported results, which the server could not check', counts)),
   )
   const render = () => {

@@ -37,14 +37,15 @@ export function importIntoMoodle(text: string, users: readonly User[], separator
   const [header = [], ...lines] = recordsOf(text, separator)
   const field = MOODLE_FIELDS[header[0] ?? '']
   if (!field) throw new Error(`no field is called ${header[0]}`)
+  const keyOf = (value = '') => (field === 'email' ? value.toLowerCase() : value)
   const grades: Grades = {}
   for (const line of lines) {
-    const [user, other] = users.filter((each) => each[field] === line[0])
+    const [user, other] = users.filter((each) => keyOf(each[field]) === keyOf(line[0]))
     if (!user || other) throw new Error(`User mapping error: ${line[0]}`)
     for (const [at, title] of header.entries()) {
       if (at === 0 || title === 'Name' || title.endsWith(' feedback')) continue
       const grade = line[at] === '-' ? null : gradeOf(line[at] ?? '')
-      if (grade !== null && grade > 100) throw new Error(`${grade} is larger than 100`)
+      if (grade !== null && grade > 100) throw new Error(`${grade} is above the item's maximum`)
       grades[`${user.id}: ${title}`] = grade
     }
   }

@@ -1,0 +1,74 @@
+/** Looks in a roster for the people whom a seat or a submission could mean. */
+import type { RosterPerson } from '../../../wire/class-api.ts'
+import { identifiersOf, keyOf, nameKey } from '../roster/identity.ts'
+import { GRADEBOOK_LIMITS } from './limits.ts'
+import type { Entry } from './sheet.ts'
+
+export interface Found {
+  readonly people: readonly RosterPerson[]
+  /** `part`: the entry's name has more than the person's name or identifier, as in `Team A-Ann Hill`. */
+  readonly by: 'identifier' | 'name' | 'part'
+}
+
+/** Returns a function that tries the most reliable way first, and stops at the first one that finds people. */
+export function searchIn(roster: readonly RosterPerson[]): (entry: Entry) => Found {
+  const withIdentifier = indexOf(roster, identifiersOf)
+  const withName = indexOf(roster, ({ name }) => [nameKey(name), ...joinedNames(name)])
+  const withPart = indexOf(roster, (person) =>
+    [...identifiersOf(person), keyOf(person.email?.split('@')[0] ?? '')]
+      .filter(isDistinct)
+      .map((key) => identifierParts(key).join(' ')),
+  )
+  const within = (name: string): readonly RosterPerson[] => [
+    ...new Set([
+      ...runsOf(name.split(/[^\p{L}\p{M}\p{N}]+/u))
+        .map(nameKey)
+        .filter(isDistinct)
+        .flatMap(withName),
+      ...runsOf(identifierParts(name)).flatMap(withPart),
+    ]),
+  ]
+  return ({ name, identifier = '' }) => {
+    const ways: readonly Found[] = [
+      { by: 'identifier', people: withIdentifier(keyOf(identifier)) },
+      { by: 'name', people: withName(nameKey(name)) },
+      { by: 'part', people: within(name) },
+    ]
+    return ways.find(({ people }) => people.length > 0) ?? { by: 'name', people: [] }
+  }
+}
+
+/** Whether a key is too long to be in a name by chance, as the 1 is in `lab-1`. */
+const isDistinct = (key: string): boolean =>
+  key.length >= (/\p{L}/u.test(key) ? GRADEBOOK_LIMITS.partChars : GRADEBOOK_LIMITS.partDigits)
+
+/** Dots do not divide, because `jo.ann@example.org` is not the address `ann@example.org`. */
+const identifierParts = (text: string): readonly string[] =>
+  text.split(/[^\p{L}\p{M}\p{N}.@]+/u).map(keyOf)
+
+/** All sequences of neighbouring words. */
+function runsOf(given: readonly string[]): readonly string[] {
+  const words = given.filter((word) => word !== '').slice(0, GRADEBOOK_LIMITS.searchedWords)
+  return words.flatMap((_, start) =>
+    words.slice(start).map((_word, more) => words.slice(start, start + more + 1).join(' ')),
+  )
+}
+
+/** Canvas names a downloaded submission `müllerjörg_…`: the last name, then the first name, without blanks. */
+function joinedNames(name: string): readonly string[] {
+  const words = name.split(/\s+/u).map((word) => word.split(/\P{L}/u).map(nameKey).join(''))
+  return words.map((_, at) => [...words.slice(at), ...words.slice(0, at)].join(''))
+}
+
+/** Returns a function that finds the people who have a key. */
+function indexOf(
+  people: readonly RosterPerson[],
+  keysOf: (person: RosterPerson) => readonly string[],
+): (key: string) => readonly RosterPerson[] {
+  const pairs = people.flatMap((person) =>
+    [...new Set(keysOf(person))].map((key) => ({ key, person })),
+  )
+  const index = Map.groupBy(pairs, ({ key }) => key)
+  index.delete('')
+  return (key) => index.get(key)?.map(({ person }) => person) ?? []
+}
