@@ -24,7 +24,8 @@ async function rendered(text: string) {
   await write('content/a/b.mdx', `---\ntitle: B\n---\n\n${text}\n`)
   const [lesson] = lessonsIn(await readOutline(root))
   const { content, mistakes } = lessonBody(root, lesson!)
-  return { html: toHtml([...content]), mistakes: mistakes.map(mistakeText) }
+  const hints = mistakes.map(({ hint }) => hint)
+  return { html: toHtml([...content]), mistakes: mistakes.map(mistakeText), hints }
 }
 
 test('a block that is run gets a button with its node and commands', async () => {
@@ -56,7 +57,8 @@ test('the title of a task stays text', async () => {
 })
 
 test.each([
-  ['<script>alert(1)</script>', '5:1: there is no component <script>'],
+  ['<script>alert(1)</script>', '5:1: HTML such as <script> is not available'],
+  ['<Tsak />', '5:1: there is no component <Tsak>'],
   ['A [link](javascript:alert(1))', '5:3: a link cannot lead to javascript:alert(1)'],
   ['Two is {1 + 1}', '5:8: {1 + 1} is not possible'],
   ['<Task id="t" />', '5:1: Task.title: is missing'],
@@ -79,6 +81,42 @@ test.each([
 test('a component that is not closed is reported in its line', async () => {
   const { mistakes } = await rendered('Text.\n\n<Task id="t" title="T">\n\nMore.')
   expect(mistakes).toEqual(['content/a/b.mdx:7:1: Expected a closing tag for `<Task>`'])
+})
+
+test('HTML that is no valid MDX is reported as HTML, with what replaces it', async () => {
+  const { mistakes, hints } = await rendered(
+    '<br>\n\n<details><summary>Solution</summary>\n\n```bash\necho "<b>"\n```\n\n</details>',
+  )
+  expect(mistakes).toEqual([
+    'content/a/b.mdx:5:1: HTML such as <br> is not available',
+    'content/a/b.mdx:7:1: HTML such as <details> is not available',
+    'content/a/b.mdx:7:10: HTML such as <summary> is not available',
+  ])
+  expect(hints[1]).toContain('`fold`')
+})
+
+test.each([
+  ['```bash\nls\n```{{exec}}\n\nMore.', '7:1: {{exec}}', '```bash run'],
+  ['Type `ls`{{execute T2}} now.', '5:10: {{execute T2}}', '```bash run'],
+  ['Größe: `ls`{{copy}}', '5:12: {{copy}}', '```bash run'],
+  ['```bash,run\nls\n```', '5:1: bash,run', '```bash run'],
+  ['```terminal:execute\ncommand: ls\n```', '5:1: terminal:execute', '```bash run'],
+  ['```execute-1\nls\n```', '5:1: execute-1', '```bash run'],
+  ['??? note "Solution"', '5:1: ??? note', '`fold`'],
+  [':::tip\nLook.\n:::', '5:1: :::tip', 'with >'],
+  ['{% include a.md %}', '5:1: {% include a.md %}', 'Remove it'],
+  ['<!-- later -->', '5:1: HTML comments', '{/*'],
+  ['<details>\n<summary>S</summary>\n\nls\n\n</details>', '5:1: HTML such as <details>', '`fold`'],
+])('%j of another platform is reported once, with help', async (text, mistake, hint) => {
+  const { mistakes, hints } = await rendered(text)
+  expect(mistakes).toEqual([expect.stringContaining(`b.mdx:${mistake}`)])
+  expect(hints[0]).toContain(hint)
+})
+
+test('the marks of other platforms may be shown as code or as text', async () => {
+  const text =
+    '`{{exec}}` \\{\\{exec}}\n\n```yaml\na: {{copy}}\n!!! b\n```\n\n````md\n```\nls\n```{{exec}}\n````'
+  expect((await rendered(text)).mistakes).toEqual([])
 })
 
 test('a picture beside the lesson becomes part of the page', async () => {

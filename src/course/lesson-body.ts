@@ -15,6 +15,7 @@ import { pathText } from '../grading/labs/spec-mistake.ts'
 import { attributesOf, fenceIsFolded, fencedBlock, unshownBlock } from '../lessons/mdx.ts'
 import { didYouMean } from '../nearest.ts'
 import { COMPONENTS, codeBlock, folded } from './components.ts'
+import { AS_TEXT, foreignParts, htmlMistake } from './foreign.ts'
 import { textOf } from './html.ts'
 import type { OwnLesson } from './outline.ts'
 import { PICTURE_RULE, inlinePicture } from './picture.ts'
@@ -27,7 +28,6 @@ export interface LessonBody {
   readonly tasks: readonly { readonly id: string; readonly line: number }[]
 }
 
-const AS_TEXT = 'If this is text, put it between backticks, or write \\< and \\{.'
 const FENCE_HINT = 'A fence may have run, paste, fold, expect="…", until="…", exit=N and timeout=N.'
 const COMPONENT_NAMES = [...COMPONENTS.keys()]
 /** Addresses without a scheme, and those that only open another page or a mail. */
@@ -114,6 +114,8 @@ export function lessonBody(root: string, { file, source }: OwnLesson): LessonBod
     const name = node.name ?? ''
     const make = COMPONENTS.get(name)
     if (!make) {
+      const html = htmlMistake(name)
+      if (html) return refuse(node, html.message, html.hint)
       const hint = `The components are ${COMPONENT_NAMES.join(' and ')}.${didYouMean(name, COMPONENT_NAMES) || ` ${AS_TEXT}`}`
       return refuse(node, `there is no component <${name}>`, hint)
     }
@@ -129,8 +131,19 @@ export function lessonBody(root: string, { file, source }: OwnLesson): LessonBod
   }
 
   const tree = parse(source, file)
-  if (!('type' in tree)) return { content: [], mistakes: [tree], tasks }
-  return { content: render(tree), mistakes, tasks }
+  const { marks, html } = foreignParts(source)
+  const isParsed = 'type' in tree
+  const content = isParsed ? render(tree) : []
+  // What the parser says about HTML or another platform's mark is misleading, so it is left out.
+  const foreign = (isParsed ? marks : [...marks, ...html]).map((each) => ({
+    ...each,
+    file,
+    path: '',
+  }))
+  if (!isParsed && foreign.length === 0) mistakes.push(tree)
+  const others = mistakes.filter(({ line }) => !marks.some((mark) => mark.line === line))
+  const all = [...foreign, ...others].sort((a, b) => (a.line ?? 0) - (b.line ?? 0))
+  return { content, mistakes: all, tasks }
 }
 
 function parse(source: string, file: string): HastNode | AuthorMistake {
