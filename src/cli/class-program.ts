@@ -61,7 +61,7 @@ function addOpening(add: AddCommand, io: Io, end: End): void {
     .option('--lessons <lessons>', 'lessons and modules, separated by commas; by default all')
     .option(
       '--roster <file>',
-      'CSV file with the people who can join; by default everyone with the code',
+      'CSV or .xlsx file with the people who can join; by default everyone with the code',
     )
     .option(
       '--shared-user',

@@ -52,8 +52,8 @@ The server starts as many labs at a time as this machine can handle, and pauses 
 ready. A learner who starts this lab then gets one within a second.`
 
 export const CLASS_ROSTER_HELP = `
-A roster is a CSV file with the people who can join, as a school or company exports it. Without
---save, nothing changes. If a column was not recognised, name it: --column email=3 --column
+A roster is a CSV or .xlsx file with the people who can join, as a school or company exports it.
+Without --save, nothing changes. If a column was not recognised, name it: --column email=3 --column
 login=none. The fields are name, firstName, lastName, email, number and login.`
 
 export const JOIN_HELP = `
@@ -148,7 +148,7 @@ export const ARGUMENTS: Readonly<Record<string, string>> = {
   lesson: 'id of a lesson, such as etcd/quorum',
   'results export file': 'file to write; by default standard output',
   'ci report file': 'the output of `halab grade --json`; by default standard input',
-  'class roster file': 'CSV file with the people who can join',
+  'class roster file': 'CSV or .xlsx file with the people who can join',
   'class export file': 'file to write; by default standard output',
   'class import file': 'file that `halab class export` has written',
 }

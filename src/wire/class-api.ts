@@ -304,6 +304,8 @@ export interface RosterPerson {
   readonly email: string | null
   readonly number: string | null
   readonly login: string | null
+  /** Canvas's own id of the user, if the roster is an export of Canvas. */
+  readonly canvasId?: string
 }
 
 /** What was understood of a roster, before anything is saved. */

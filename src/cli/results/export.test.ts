@@ -9,6 +9,7 @@ import {
   importIntoCanvas,
   importIntoMoodle,
 } from '../../server/class/gradebook/testing/importers.ts'
+import { workbookOf } from '../../server/class/roster/testing.ts'
 import type { Gradebook } from '../../wire/gradebook.ts'
 import type { LmsLearner } from '../../wire/grades.ts'
 import { halab } from '../testing/scripted-agent.ts'
@@ -151,6 +152,37 @@ test('a report with any value in any place is read, or refused as bad-grades', (
     }
   })
   fc.assert(property, { numRuns: 500 })
+})
+
+test('group work from Moodle is found in a roster that is a workbook', async () => {
+  const work = [
+    from('moodle', 'Team A-Ann Hill', '31', 3),
+    from('moodle', 'Team A-Li Ming', '2', 0),
+  ]
+  const rows = [['Name', 'Email'], ...USERS.map(({ name, email }) => [name, email])]
+  const { stdout, stderr } = await exported(
+    ...['--format', 'moodle', '--from', await file('group.json', reportText('tour', ...work))],
+    ...['--roster', await file('people.xlsx', await workbookOf({ People: rows }))],
+  )
+  expect(importIntoMoodle(stdout, USERS)).toEqual({ '31: tour': 100, '33: tour': 0 })
+  expect(stderr).toContain('Check: “Team A-Ann Hill” was taken for Ann Hill (ann@example.org).')
+})
+
+test('Canvas’s own ids tell namesakes apart, and are never written as a school’s numbers', async () => {
+  const list = 'Student,ID,Section\n"Hill, Ann",31,A\n"Hill, Ann",32,A\n"Ming, Li",33,A\n'
+  const work = [
+    ...[from('canvas', 'hillann', '31', 3), from('canvas', 'hillann', '32', 1)],
+    ...[from('canvas', 'mingli', '99', 0), submission('Li Ming', { score: 2 })],
+  ]
+  const { stdout, stderr } = await exported(
+    ...['--format', 'canvas', '--lab', 'tour=T (9)', '--out-of', '30'],
+    ...['--from', await file('ids.json', reportText('tour', ...work))],
+    ...['--roster', await file('ids.csv', list)],
+  )
+  expect(importIntoCanvas(stdout, USERS)).toEqual({ '31: 9': 30, '32: 9': 10, '33: 9': 20 })
+  expect(stdout).toContain('Li Ming,33,,,,20')
+  expect(stderr).toContain('Left out: mingli. This person is not in the roster.')
+  expect(stderr).toContain("“ID” was taken for Canvas's own ids")
 })
 
 test('a user of Canvas who is in two downloads gets one line, with the better result', async () => {

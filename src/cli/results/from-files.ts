@@ -33,7 +33,7 @@ export async function gradebookOfFiles(
 const read = (file: string, maxBytes: number) => readInput(createReadStream(file), file, maxBytes)
 
 async function rosterIn(file: string) {
-  const { people, warnings } = readRoster(await read(file, RESULTS_LIMITS.rosterBytes))
+  const { people, warnings } = await readRoster(await read(file, RESULTS_LIMITS.rosterBytes))
   if (people.length > 0) return { people, warnings: warnings.map((each) => `${file}: ${each}`) }
   throw new HalabError('bad-roster', `No people were found in ${file}`, {
     hint: 'Give the columns titles such as Name, Email, Student number and Login.',

@@ -15,7 +15,13 @@ const VERSION = 2
 const time = z.iso.datetime({ precision: 3 })
 const name = z.string().max(1_000).transform(cleanName)
 const identifier = z.string().min(1).max(CLASS_LIMITS.identifierChars).nullable()
-const listed = z.strictObject({ name, email: identifier, number: identifier, login: identifier })
+const listed = z.strictObject({
+  ...{ name, email: identifier, number: identifier, login: identifier },
+  canvasId: z
+    .string()
+    .regex(/^\d{1,20}$/)
+    .exactOptional(),
+})
 const checked = z.strictObject({
   lab: ID,
   score: z.number().min(0),

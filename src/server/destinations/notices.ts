@@ -68,7 +68,8 @@ function noticeOf(
     { name: string; listed: string | null; title: string } | undefined
   if (!row || classId === null) return undefined
   const listed = row.listed === null ? UNLISTED : (JSON.parse(row.listed) as RosterPerson)
-  const learner = { ...listed, name: listed.name || row.name }
+  const { number, login } = listed
+  const learner = { name: listed.name || row.name, email: listed.email, number, login }
   return { result, learner, class: { id: classId, title: row.title } }
 }
 

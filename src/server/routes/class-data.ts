@@ -28,8 +28,12 @@ export function classDataRoutes(app: FastifyInstance, context: ServerContext): v
   const { classes, classSources, feeds, forgetting, cookie } = context
 
   const rosterOptions = { ...ALLOW.instructor, bodyLimit: ROSTER_BODY_BYTES }
-  app.post('/api/class/roster', rosterOptions, (request): RosterPreview => {
-    const preview = takeRoster(classes, classOf(context, request).id, check(ROSTER, request.body))
+  app.post('/api/class/roster', rosterOptions, async (request): Promise<RosterPreview> => {
+    const preview = await takeRoster(
+      classes,
+      classOf(context, request).id,
+      check(ROSTER, request.body),
+    )
     if (preview.saved) feeds.push()
     return preview
   })

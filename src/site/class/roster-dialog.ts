@@ -18,7 +18,11 @@ import { columnsOf, FIELD_WORDS, previewWords } from './roster-words.ts'
 const SHOWN_PEOPLE = 6
 
 export function openRosterDialog(desk: Desk) {
-  const file = el('input', { type: 'file', required: true, accept: '.csv,.tsv,.txt,text/csv' })
+  const file = el('input', {
+    type: 'file',
+    required: true,
+    accept: '.csv,.tsv,.txt,.xlsx,text/csv',
+  })
   const preview = el('div', { class: 'roster-preview', role: 'status' })
   let chosen: Partial<Record<RosterField, number | null>> = {}
   let content = ''
@@ -57,7 +61,7 @@ export function openRosterDialog(desk: Desk) {
       field(
         'File',
         file,
-        'A CSV file, as your school or company exports it. You see how halab reads it before you save it.',
+        'A CSV or Excel file (.xlsx), as your school or company exports it. You see how halab reads it before you save it.',
       ),
       preview,
     ],

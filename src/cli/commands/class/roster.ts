@@ -1,12 +1,7 @@
 /** Reads a list of the people who may join a class, and shows what was understood before it is saved. */
 import { readFile } from 'node:fs/promises'
 import { HalabError } from '../../../errors.ts'
-import {
-  ROSTER_FIELDS,
-  type RosterPerson,
-  type RosterPreview,
-  type RosterRequest,
-} from '../../../wire/class-api.ts'
+import { ROSTER_FIELDS, type RosterPreview, type RosterRequest } from '../../../wire/class-api.ts'
 import { counted } from '../../../words.ts'
 import { EXIT } from '../../exit.ts'
 import { type Io, note, paint, print, printJson } from '../../io.ts'
@@ -66,7 +61,7 @@ export function rosterSummary({ people: all, encoding, skipped, warnings, saved 
 const TITLES = { name: 'NAME', email: 'E-MAIL', number: 'NUMBER', login: 'LOGIN' } as const
 
 function people({ people: all, columns, header }: RosterPreview, io: Io): string {
-  const fields = (Object.keys(TITLES) as (keyof RosterPerson)[]).filter((field) =>
+  const fields = (Object.keys(TITLES) as (keyof typeof TITLES)[]).filter((field) =>
     all.some((person) => person[field] !== null),
   )
   const titles = fields.map((field) => paint(io.stdout, 'bold', TITLES[field]))

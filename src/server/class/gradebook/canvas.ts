@@ -1,6 +1,7 @@
 /** A file for the import of Canvas's gradebook. Canvas looks for a person by ID, SIS ID, login and name, in this order. */
 import { csvOf } from '../../../csv.ts'
 import { HalabError } from '../../../errors.ts'
+import type { RosterPerson } from '../../../wire/class-api.ts'
 import type { FormatFor } from './format.ts'
 import { isSelfReported, resultIn, type Table } from './sheet.ts'
 import { plainTitle } from './table.ts'
@@ -38,6 +39,7 @@ export const canvas: FormatFor = ({ labs = [], outOf }, people) => {
     write,
     warnings: (table) => [
       ...newAssignments(table),
+      ...onlyIds(table),
       ...notScaled(table, 'Canvas'),
       ...emptyCells(table, 'Canvas'),
       ...fragileNumbers(table.rows.map(({ person }) => person.number)),
@@ -58,7 +60,8 @@ function write({ columns, rows }: Table): string {
       ...[
         name,
         row.canvasId ?? '',
-        number ?? '',
+        // Without the school's numbers, the roster has Canvas's id in their place.
+        number === row.person.canvasId ? '' : (number ?? ''),
         login ?? email ?? '',
         isSelfReported(row) ? 'self-reported' : '',
       ],
@@ -70,6 +73,15 @@ function write({ columns, rows }: Table): string {
     [POINTS, '', '', '', '', ...columns.map(({ max }) => max)],
     ...lines,
   ])
+}
+
+/** A school's own list could have the titles `Student`, `ID` and `Section`, too. Canvas's export usually has logins. */
+function onlyIds({ rows }: Table): readonly string[] {
+  const isBare = ({ number, login, canvasId }: RosterPerson) => number === canvasId && !login
+  if (!rows.some(({ person }) => isBare(person))) return []
+  return [
+    "The roster's column “ID” was taken for Canvas's own ids. If it has the school's numbers, give it the title “SIS User ID”.",
+  ]
 }
 
 function newAssignments({ columns }: Table): readonly string[] {

@@ -175,6 +175,15 @@ test.each([
   expect(reasons(asJson(submitted([name, 'tour'])))).toEqual([`${name}: ${code}`])
 })
 
+test('a first name that is also a login does not give a stranger’s grade to its owner', () => {
+  const roster = [person('Ann Hill', { email: 'ann@example.org' })]
+  const found = (sheet: Sheet) => gradebookOf({ ...sheet, roster }, { format: 'csv' }).people
+  const names = ['Ann Smith', 'tour-ann-smith', 'tour-ann', 'lab1_ann']
+  expect(names.map((name) => found(submitted([name, 'tour'])))).toEqual([0, 0, 1, 1])
+  const seat = { name: 'Mary Ann Hill', results: [result('tour', 1, 3)] }
+  expect(found({ ...SHEET, entries: [seat] })).toBe(0)
+})
+
 test('submissions with different names are one person only if their labs differ', () => {
   const linesWith = (lab: string) =>
     asJson(submitted(['tour-annh', 'tour'], ['second-annh', lab])).people

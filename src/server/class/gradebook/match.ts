@@ -47,7 +47,7 @@ export function matchEntries(
     for (const { entry, people } of its.filter((each) => !sure.includes(each)))
       leftOut.push({ name: entry.name, ...reasonFor(people) })
     if (!person || sure.length === 0) continue
-    const canvasId = sure.find(({ entry }) => entry.canvasId)?.entry.canvasId
+    const canvasId = sure.find(({ entry }) => entry.canvasId)?.entry.canvasId ?? person.canvasId
     rows.push({ person, canvasId, results: sure.flatMap(({ entry }) => entry.results) })
     for (const { entry, by } of sure)
       if (by !== 'identifier') unsure.push({ name: entry.name, person, by })

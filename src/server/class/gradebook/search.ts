@@ -14,29 +14,47 @@ export interface Found {
 export function searchIn(roster: readonly RosterPerson[]): (entry: Entry) => Found {
   const withIdentifier = indexOf(roster, identifiersOf)
   const withName = indexOf(roster, ({ name }) => [nameKey(name), ...joinedNames(name)])
-  const withPart = indexOf(roster, (person) =>
-    [...identifiersOf(person), keyOf(person.email?.split('@')[0] ?? '')]
-      .filter(isDistinct)
-      .map((key) => identifierParts(key).join(' ')),
+  const withCanvasId = indexOf(roster, ({ canvasId = '' }) => [canvasId])
+  const withPart = indexOf(roster, partsOf)
+  // The login `ann` is also in the name of an Ann Smith who is not in the roster.
+  const withLoosePart = indexOf(roster, (person) =>
+    partsOf(person).filter((part) => !nameKey(person.name).split(' ').includes(nameKey(part))),
   )
-  const within = (name: string): readonly RosterPerson[] => [
-    ...new Set([
-      ...runsOf(name.split(/[^\p{L}\p{M}\p{N}]+/u))
-        .map(nameKey)
-        .filter(isDistinct)
-        .flatMap(withName),
-      ...runsOf(identifierParts(name)).flatMap(withPart),
-    ]),
-  ]
-  return ({ name, identifier = '' }) => {
+  const within = ({ name, results }: Entry): readonly RosterPerson[] => {
+    const parts = identifierParts(name)
+    const ofLabs = new Set(results.flatMap(({ lab }) => identifierParts(lab)))
+    return [
+      ...new Set([
+        ...runsOf(name.split(/[^\p{L}\p{M}\p{N}]+/u))
+          .map(nameKey)
+          .filter(isDistinct)
+          .flatMap(withName),
+        ...runsOf(parts).flatMap(withLoosePart),
+        ...withPart(parts.filter((part) => /^\D+$/.test(part) && !ofLabs.has(part)).join(' ')),
+      ]),
+    ]
+  }
+  return (entry) => {
+    const { name, identifier = '', canvasId = '', isSubmitted } = entry
     const ways: readonly Found[] = [
+      { by: 'identifier', people: withCanvasId(canvasId) },
       { by: 'identifier', people: withIdentifier(keyOf(identifier)) },
       { by: 'name', people: withName(nameKey(name)) },
-      { by: 'part', people: within(name) },
+      // No platform has added anything to a name that a learner has typed.
+      { by: 'part', people: isSubmitted ? within(entry) : [] },
     ]
-    return ways.find(({ people }) => people.length > 0) ?? { by: 'name', people: [] }
+    const found = ways.find(({ people }) => people.length > 0) ?? { by: 'name', people: [] }
+    const isSameUser = (person: RosterPerson) =>
+      canvasId === '' || (person.canvasId ?? canvasId) === canvasId
+    return { ...found, people: found.people.filter(isSameUser) }
   }
 }
+
+/** The identifiers of a person, as they would be in a longer name. */
+const partsOf = (person: RosterPerson): readonly string[] =>
+  [...identifiersOf(person), keyOf(person.email?.split('@')[0] ?? '')]
+    .filter(isDistinct)
+    .map((key) => identifierParts(key).join(' '))
 
 /** Whether a key is too long to be in a name by chance, as the 1 is in `lab-1`. */
 const isDistinct = (key: string): boolean =>

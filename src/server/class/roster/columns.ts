@@ -1,6 +1,7 @@
 /** Recognises the columns of a roster by their names. */
 import { HalabError } from '../../../errors.ts'
 import type { RosterField } from '../../../wire/class-api.ts'
+import { isNothing } from './values.ts'
 import { plain, WORDS } from './words.ts'
 
 /** The number of the column for each field, from 0 on. A name is in one column, or in those for its halves. */
@@ -15,7 +16,7 @@ const JOINERS = new Set('and und et y e i och og en ja a ve și și и та κα
 const HALVES: ReadonlySet<Word | undefined> = new Set(['firstName', 'lastName'])
 /** Words that say whose name or address it is: `Student First Name`. A parent's address is not the learner's. */
 const WHOSE =
-  /^(students?|learners?|participants?|pupils?|attendees?|employees?|teilnehmer|schuler)/
+  /^(student|learner|participant|pupil|attendee|employee|ticket|guest|registrant|member|candidate|(whatis)?your|teilnehmer|schuler)/
 
 /** The meaning of a cell in the header, and how well the word fits: the smaller the rank, the better. */
 export function fieldOf(cell: string): { readonly word: Word; readonly rank: number } | undefined {
@@ -23,7 +24,9 @@ export function fieldOf(cell: string): { readonly word: Word; readonly rank: num
   for (const text of [cell, cell.replace(/[([].*/su, '')]) {
     const key = plain(text)
     if (key === '') continue
-    for (const each of [key, key.replace(WHOSE, '')])
+    // What remains of `Student's name` begins with an s, and so does what remains of `Student surname`.
+    const own = key.replace(WHOSE, '')
+    for (const each of own === key ? [key] : [key, own, own.replace(/^s/, '')])
       for (const word of Object.keys(WORDS) as Word[]) {
         const rank = WORDS[word].get(each)
         if (rank !== undefined) return { word, rank }
@@ -55,7 +58,7 @@ const halfOf = (key: string): Word | undefined =>
 export const fieldsIn = (line: readonly string[]): number =>
   new Set(line.flatMap((cell) => fieldOf(cell)?.word ?? [])).size
 
-export interface Recognised {
+interface Recognised {
   readonly columns: Columns
   /** The column with the small words before a last name, such as `van der`. */
   readonly particle: number | undefined
@@ -68,7 +71,7 @@ export function recognise(
 ): Recognised {
   const found = header
     .map((cell, column) => ({ column, ...fieldOf(cell) }))
-    .filter(({ column }) => lines.some((line) => line[column]?.trim()))
+    .filter(({ column }) => lines.some((line) => !isNothing(line[column] ?? '')))
   const best = (word: Word) =>
     found.filter((each) => each.word === word).sort((a, b) => (a.rank ?? 0) - (b.rank ?? 0))[0]
       ?.column

@@ -1,5 +1,6 @@
 /** Guesses the columns of a roster without a header, or with one in an unknown language, from what is in them. */
 import type { Columns } from './columns.ts'
+import { counterIn } from './counter.ts'
 import type { Line } from './lines.ts'
 
 export interface Guess {
@@ -10,28 +11,33 @@ export interface Guess {
 
 /** Share of the cells that must fit. The others may be empty, or have a remark. */
 const MOST = 0.8
-const isEmail = (cell: string): boolean => cell.includes('@')
+export const isEmail = (cell: string): boolean => cell.includes('@')
 const isNumber = (cell: string): boolean =>
   !/[\s@]/.test(cell) && cell.replace(/\D/g, '').length > 2
-const isText = (cell: string): boolean => /\p{L}/u.test(cell) && !/[@\d]/.test(cell)
+export const isText = (cell: string): boolean => /\p{L}/u.test(cell) && !/[@\d]/.test(cell)
 const isWhole = (cell: string): boolean => isText(cell) && /\S\s+\S/.test(cell)
 
-export function guessColumns(lines: readonly Line[]): Guess {
+/** The columns in which most cells fit. */
+export function columnsWith(lines: readonly Line[], fits: (cell: string) => boolean): number[] {
   const width = Math.max(0, ...lines.map(({ cells }) => cells.length))
+  return Array.from({ length: width }, (_, column) => column).filter((column) => {
+    const cells = lines.flatMap((line) => line.cells[column] || [])
+    return cells.length > 0 && cells.filter(fits).length >= MOST * cells.length
+  })
+}
+
+export function guessColumns(lines: readonly Line[]): Guess {
   // The first line may be a header.
   const people = lines.length > 1 ? lines.slice(1) : lines
-  const columnsWith = (fits: (cell: string) => boolean): readonly number[] =>
-    Array.from({ length: width }, (_, column) => column).filter((column) => {
-      const cells = people.flatMap((line) => line.cells[column] || [])
-      return cells.length > 0 && cells.filter(fits).length >= MOST * cells.length
-    })
-  const [email] = columnsWith(isEmail)
-  const [number, login] = columnsWith(isNumber)
+  const [email] = columnsWith(people, isEmail)
+  const [number, login] = columnsWith(people, isNumber).filter(
+    (column) => !counterIn(people.map(({ cells }) => cells[column] ?? '')),
+  )
   const found = [email, number, login].filter((column) => column !== undefined)
   const hasHeader =
     lines.length > 1 && found.some((column) => isText(lines[0]?.cells[column] ?? ''))
-  const [whole] = columnsWith(isWhole)
-  const [first, second] = columnsWith(isText)
+  const [whole] = columnsWith(people, isWhole)
+  const [first, second] = columnsWith(people, isText)
   const names =
     whole !== undefined || second === undefined
       ? { name: whole ?? first ?? (found.length === 0 ? 0 : undefined) }

@@ -1,9 +1,13 @@
 /** Decides whether two lines of a roster, or a line and what a learner types, mean the same person. */
 import type { RosterPerson } from '../../../wire/class-api.ts'
 
-/** Identifiers are compared without case and blanks. Leading zeros count. */
+/** Identifiers are compared without case, blanks and a `#` in front. Leading zeros count. */
 export const keyOf = (text: string): string =>
-  text.normalize('NFKC').toLowerCase().replace(/\s/gu, '')
+  text
+    .normalize('NFKC')
+    .toLowerCase()
+    .replace(/\s/gu, '')
+    .replace(/^#(?=.)/, '')
 
 /** Names are compared without accents, and in any order: `Müller, Anna` is `anna muller`. */
 export const nameKey = (name: string): string =>
@@ -20,11 +24,11 @@ export const nameKey = (name: string): string =>
 export const identifiersOf = ({ number, login, email }: RosterPerson): readonly string[] =>
   [number, login, email].flatMap((each) => (each === null ? [] : [keyOf(each)]))
 
-/** Whether the two have different numbers, logins or addresses. Then they are two people, even with the same name. */
+/** Whether the two have different numbers, logins, addresses or ids in Canvas. Then they are two people, even with the same name. */
 export const differ = (a: RosterPerson, b: RosterPerson): boolean =>
-  (['number', 'login', 'email'] as const).some((field) => {
+  (['number', 'login', 'email', 'canvasId'] as const).some((field) => {
     const [left, right] = [a[field], b[field]]
-    return left !== null && right !== null && keyOf(left) !== keyOf(right)
+    return typeof left === 'string' && typeof right === 'string' && keyOf(left) !== keyOf(right)
   })
 
 /** Whether a learner who types this means this person. In a list without identifiers, it is the name. */

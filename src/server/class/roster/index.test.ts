@@ -2,14 +2,8 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { CLASS_LIMITS } from '../limits.ts'
-import { readRoster } from './index.ts'
+import { people, read } from './testing.ts'
 import { WORDS } from './words.ts'
-
-const read = (text: string | Buffer, columns = {}) =>
-  readRoster(Buffer.from(text as string), columns)
-/** Name, e-mail address, number and login of each person. */
-const people = (text: string | Buffer, columns = {}) =>
-  read(text, columns).people.map(({ name, email, number, login }) => [name, email, number, login])
 
 test.each<[string, string, unknown[][]]>([
   [
@@ -242,7 +236,7 @@ test('people who could be confused are reported', () => {
 test('what is no list is refused with its reason', () => {
   for (const [text, reason] of [
     ['', 'empty'],
-    ['PK\u{3}\u{4}…', 'workbook'],
+    ['%PDF-1.7', 'PDF'],
     ['<html><table>', 'web page'],
     ['Name;\u{0}', 'binary data'],
   ] as const)

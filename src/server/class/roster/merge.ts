@@ -18,6 +18,7 @@ export function mergeRoster(
   const people = [...known]
   const byLine = placesBy(known, (person) => [JSON.stringify(person)])
   const byIdentifier = placesBy(known, identifiersOf)
+  const byCanvasId = placesBy(known, ({ canvasId }) => (canvasId ? [canvasId] : []))
   const byName = placesBy(known, ({ name }) => (name ? [nameKey(name)] : []))
   // Each line is updated once, so that two people with the same address do not become one.
   const taken = new Set<number>()
@@ -29,7 +30,13 @@ export function mergeRoster(
   // Unchanged lines come first, so that nobody else takes their place.
   const unchanged = incoming.map((person) => take(byLine.get(JSON.stringify(person)) ?? []))
   const placeOf = (person: RosterPerson): number | undefined =>
-    take(identifiersOf(person).flatMap((key) => byIdentifier.get(key) ?? [])) ??
+    take(byCanvasId.get(person.canvasId ?? '') ?? []) ??
+    take(
+      identifiersOf(person)
+        .flatMap((key) => byIdentifier.get(key) ?? [])
+        // One person's number may be the id of another one in Canvas.
+        .filter((place) => !person.canvasId || !known[place]?.canvasId),
+    ) ??
     // The first list may have had other identifiers, or only names.
     take(
       (byName.get(nameKey(person.name)) ?? []).filter(
@@ -70,10 +77,11 @@ function placesBy(
 /** What the new list does not say stays as it was. */
 export const updated = (
   before: RosterPerson,
-  { name, email, number, login }: RosterPerson,
+  { name, email, number, login, canvasId = before.canvasId }: RosterPerson,
 ): RosterPerson => ({
   name: name || before.name,
   email: email ?? before.email,
   number: number ?? before.number,
   login: login ?? before.login,
+  ...(canvasId && { canvasId }),
 })

@@ -1,10 +1,12 @@
 /** Reads the people of a roster from its lines. */
 import type { RosterPerson, RosterPreview } from '../../../wire/class-api.ts'
 import { cleanName } from '../joining.ts'
-import type { Recognised } from './columns.ts'
+import type { Columns } from './columns.ts'
+import type { Fields } from './fields.ts'
 import type { Line } from './lines.ts'
+import { repeatsHeader } from './other-tables.ts'
+import { isSummary, othersIn } from './others.ts'
 import type { Table } from './table.ts'
-import { plain } from './words.ts'
 import {
   emailOf,
   firstLast,
@@ -30,7 +32,7 @@ export interface People {
 
 export function peopleOf(
   { separator, header, lines }: Table,
-  { columns, particle }: Recognised,
+  { columns, particle, canvasId: canvasColumn }: Fields,
 ): People {
   const skipped: Skipped[] = []
   const shortened: number[] = []
@@ -43,8 +45,7 @@ export function peopleOf(
       skipped.push({ line, why })
       return []
     }
-    if (header && given.join('\n') === header.cells.join('\n'))
-      return skip('It repeats the header.')
+    if (header && repeatsHeader(given, header.cells)) return skip('It repeats the header.')
     const reason = foreign(given)
     if (reason) return skip(reason)
     const cells = given.length > width ? joined(given, width, columns) : given
@@ -53,7 +54,7 @@ export function peopleOf(
     const cell = (column: number | undefined) => (column === undefined ? '' : (cells[column] ?? ''))
     const id = (column: number | undefined): string | null => {
       if (!isShortened(cell(column))) return identifierOf(cell(column))
-      shortened.push(line)
+      if (shortened.at(-1) !== line) shortened.push(line)
       return null
     }
     const halves = [columns.firstName, particle, columns.lastName].map(cell).join(' ')
@@ -64,7 +65,9 @@ export function peopleOf(
     const other = nameAndEmail(cell(columns.email)).name || (/\d/.test(number ?? '0') ? '' : number)
     const name = whole.name || (other ?? '')
     if (!name && !email && !number && !login) return skip('It has no name, address or number.')
-    return [{ line, person: { name, email, number, login } }]
+    if (!email?.includes('@') && isSummary(name)) return skip(`“${name}” is not a name.`)
+    const canvasId = /^\d{1,20}$/.exec(id(canvasColumn) ?? '')?.[0]
+    return [{ line, person: { name, email, number, login, ...(canvasId && { canvasId }) } }]
   }
 
   const people = withoutRemarks(lines.flatMap(read), skipped)
@@ -85,7 +88,7 @@ export function peopleOf(
 function joined(
   cells: readonly string[],
   width: number,
-  { name, email }: Recognised['columns'],
+  { name, email }: Columns,
 ): readonly string[] | undefined {
   if (name === undefined || email === undefined) return undefined
   const end = name + cells.length - width + 1
@@ -102,23 +105,4 @@ function withoutRemarks(people: readonly Listed[], skipped: Skipped[]): readonly
   for (const { line, person } of remarks)
     skipped.push({ line, why: `“${cleanName(person.name)}” is not a name.` })
   return people.filter((each) => !isRemark(each))
-}
-
-/** Returns the reason if a line of Canvas or OneRoster is about something other than a learner. */
-function othersIn(header: readonly string[]): (cells: readonly string[]) => string | undefined {
-  const at = (name: string) => header.findIndex((cell) => plain(cell) === name)
-  const isCanvas = at('sisloginid') >= 0
-  const isOneRoster = at('sourcedid') >= 0
-  const [role, status, enabled] = [at('role'), at('status'), at('enableduser')]
-  return (cells) => {
-    const value = (column: number) => cells[column]?.toLowerCase() ?? ''
-    const has = (text: string) => cells.some((cell) => cell.toLowerCase() === text)
-    if (has('points possible')) return 'It has the points of the exercises.'
-    if (isCanvas && has('student, test')) return 'It is the test student of Canvas.'
-    if (!isOneRoster) return undefined
-    if (value(role) !== '' && value(role) !== 'student') return `Its role is “${value(role)}”.`
-    if (value(status) === 'tobedeleted' || value(enabled) === 'false')
-      return 'It is not active any more.'
-    return undefined
-  }
 }

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest'
 import { startFixture } from '../../fakes.ts'
 import { CLASS_LIMITS } from '../limits.ts'
 import { base64, openClass } from '../testing.ts'
+import { workbookOf } from './testing.ts'
 
 const FIRST = 'Name;Matrikelnummer\nMüller, Jörg;00123\nHill, Ann;00124\n'
 
@@ -42,6 +43,29 @@ test('a roster is shown before it is saved, and a second one only adds and updat
     'Ann Hill,ann@example.org,00124,checked',
     'Ben Ray,ben@example.org,00125,checked',
     'Jörg Müller,,00123,checked',
+  ])
+})
+
+test('a workbook from Canvas is a roster, and its ids move with the class', async () => {
+  await using own = await startFixture()
+  const { owner, join } = await openClass(own)
+  const bytes = await workbookOf({
+    Grades: [
+      ['Student', 'ID', 'SIS Login ID', 'Section'],
+      ['Hill, Ann', 124, 'ahill', 'A'],
+    ],
+  })
+  await own.api(owner, 'POST', '/api/class/roster', { file: bytes.toString('base64'), save: true })
+  await join({ identifier: 'ahill' })
+  const { json: file } = await own.api(owner, 'GET', '/api/class/export?format=json')
+
+  await using other = await startFixture()
+  const { owner: next } = await openClass(other)
+  await other.api(next, 'POST', '/api/class/close', {})
+  expect((await other.api(next, 'POST', '/api/class/import', file)).json['rosterSize']).toBe(1)
+  const moved = await other.api(next, 'GET', '/api/class/export?format=json')
+  expect(moved.json['roster']).toEqual([
+    { name: 'Ann Hill', email: null, number: '124', login: 'ahill', canvasId: '124' },
   ])
 })
 

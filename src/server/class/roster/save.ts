@@ -7,14 +7,18 @@ import { readRoster } from './index.ts'
 import { mergeRoster } from './merge.ts'
 
 /** Throws `bad-roster` or `too-big` if the file cannot be read, and `bad-input` for a column that does not exist. */
-export function takeRoster(
+export async function takeRoster(
   book: ClassBook,
   classId: string,
   { file, columns, save }: RosterRequest,
-): RosterPreview {
+): Promise<RosterPreview> {
   const bytes = Buffer.from(file, 'base64')
   if (bytes.length > CLASS_LIMITS.rosterBytes) throw tooBig('The file is larger than 2 MB')
-  const read = readRoster(bytes, columns)
+  const read = await readRoster(bytes, columns)
+  if (!book.find(classId))
+    throw new HalabError('no-class', 'The class was deleted while its roster was read', {
+      hint: 'Open a new class, and add the roster there.',
+    })
   const known = book.rosterSize(classId) === null ? null : book.roster(classId)
   const merged = mergeRoster(known ?? [], read.people)
   if (merged.people.length > CLASS_LIMITS.rosterPeople)

@@ -3,6 +3,8 @@ import { HalabError } from '../../../errors.ts'
 import { CLASS_LIMITS } from '../limits.ts'
 import { fieldsIn } from './columns.ts'
 import { linesOf, ONE_COLUMN, type Line } from './lines.ts'
+import { endOfList } from './other-tables.ts'
+import { recipientsIn } from './recipients.ts'
 
 export interface Table {
   /** The sign between two cells; empty if the file has one column. */
@@ -11,29 +13,37 @@ export interface Table {
   readonly above: readonly Line[]
   readonly header: Line | null
   readonly lines: readonly Line[]
+  /** The lines of further tables. */
+  readonly below: readonly Line[]
 }
 
 /** Signs between two cells. Commas and colons come last, because they also occur in names and titles. */
 const SEPARATORS = ['\t', ';', '|', ',', ':'] as const
 
 /** Throws `bad-roster` if a quotation mark is not closed, and `too-big` if the list is too long. */
-export function readTable(given: string): Table {
+export function readTable(given: string, knownSeparator?: string): Table {
   const text = given.replace(/\r\n?/g, '\n')
-  const separator = separatorOf(text)
+  const recipients = recipientsIn(text)
+  const separator = knownSeparator ?? (recipients ? ONE_COLUMN : separatorOf(text))
   const most = CLASS_LIMITS.rosterPeople + CLASS_LIMITS.rosterFirstLines
-  const lines = linesOf(text, separator, most + 1)
+  const lines = recipients ?? linesOf(text, separator, most + 1)
   if (lines.length === 0)
     throw new HalabError('bad-roster', 'The file is empty', { hint: 'Export the list again.' })
   if (lines.length > most)
     throw new HalabError('too-big', `The list has more than ${CLASS_LIMITS.rosterPeople} people`, {
       hint: 'Choose a list with only the people of this class.',
     })
-  const { start, header } = layoutOf(lines)
+  if (recipients) return { separator: '', above: [], header: null, lines, below: [] }
+  const layout = layoutOf(lines)
+  const header = layout.header ? (lines[layout.start] ?? null) : null
+  const rest = lines.slice(header ? layout.start + 1 : layout.start)
+  const end = header ? endOfList(header, rest) : rest.length
   return {
     separator: lines.some(({ cells }) => cells.length > 1) ? separator : '',
-    above: lines.slice(0, start),
-    header: header ? (lines[start] ?? null) : null,
-    lines: lines.slice(header ? start + 1 : start),
+    above: lines.slice(0, layout.start),
+    header,
+    lines: rest.slice(0, end),
+    below: rest.slice(end),
   }
 }
 

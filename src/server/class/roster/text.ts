@@ -87,8 +87,7 @@ const MISTAKES: readonly RegExp[] = [
 export const looksWrong = (text: string): boolean => MISTAKES.some((mistake) => mistake.test(text))
 
 const OTHER_FILES: readonly (readonly [string, string])[] = [
-  ['PK\u{3}\u{4}', 'a workbook'],
-  ['\u{d0}\u{cf}\u{11}\u{e0}', 'a workbook'],
+  ['\u{d0}\u{cf}\u{11}\u{e0}', 'an old workbook (.xls), or one with a password'],
   ['%PDF', 'a PDF document'],
   ['{\\rtf', 'a text document'],
   ['<', 'a web page'],
@@ -97,10 +96,11 @@ const OTHER_FILES: readonly (readonly [string, string])[] = [
 function refuseOtherFiles(bytes: Buffer): void {
   const start = bytes.subarray(0, 100).toString('latin1').replace(/^ï»¿/, '').trimStart()
   const found = OTHER_FILES.find(([mark]) => start.startsWith(mark))
-  if (found) throw notText(found[1])
+  // A list of recipients may begin with `<ann@example.org>`.
+  if (found && !/^<[^\s<>]+@/.test(start)) throw notText(found[1])
 }
 
 const notText = (what: string): HalabError =>
-  new HalabError('bad-roster', `This file is ${what}, not a CSV file`, {
-    hint: 'Open it in Excel or LibreOffice, and save it as “CSV UTF-8”.',
+  new HalabError('bad-roster', `This file is ${what}, and cannot be read as a roster`, {
+    hint: 'Open it in Excel or LibreOffice, and save it as .xlsx without a password, or as “CSV UTF-8”.',
   })

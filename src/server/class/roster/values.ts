@@ -18,15 +18,19 @@ const bare = (text: string): string =>
     .replace(/^'(?=[=+\-@\d])/, '')
     .replace(/[\s,;]+$/u, '')
 
+/** Whether a cell has no content. Forms write `anonymous` for people who were not logged in. */
+export const isNothing = (cell: string): boolean => /^(anonym(ous|e)?)?$/i.test(cell)
+
 const textOrNull = (text: string): string | null =>
-  text === '' || text.length > CLASS_LIMITS.identifierChars || NOTHING.test(text) ? null : text
+  isNothing(text) || text.length > CLASS_LIMITS.identifierChars || NOTHING.test(text) ? null : text
 
 /** Whether Excel has cut the end of this number. */
 export const isShortened = (cell: string): boolean => SHORTENED.test(bare(cell))
 
 /** An identifier, as text; null if there is none. */
 export function identifierOf(cell: string): string | null {
-  const text = textOrNull(bare(cell).replace(/\s+/gu, ' '))
+  // Brightspace writes `#00124` and `#ahill`.
+  const text = textOrNull(bare(cell).replace(/^#\s*/, '').replace(/\s+/gu, ' '))
   // Programs that take a column for decimal numbers write `4711.0`.
   return text?.replace(/^(\d+)\.0$/, '$1') ?? null
 }
@@ -44,7 +48,7 @@ export function nameAndEmail(cell: string): {
 } {
   const text = bare(cell)
   const email = textOrNull(ADDRESS.exec(text)?.[0] ?? '')
-  const name = email === null ? text : text.replace(email, '').replace(/[<>()[\]"]/g, '')
+  const name = email === null ? text : text.replaceAll(email, '').replace(/[<>()[\]"]|mailto:/g, '')
   return { name: cleanName(name), email }
 }
 

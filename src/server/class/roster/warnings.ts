@@ -1,27 +1,36 @@
 /** What the instructor should check in a list before it is saved, in whole sentences. */
 import { fieldOf, fieldsIn } from './columns.ts'
-import { identifiersOf, nameKey } from './identity.ts'
+import type { Fields } from './fields.ts'
+import { identifiersOf, keyOf, nameKey } from './identity.ts'
 import type { Listed } from './people.ts'
 import type { Repeats } from './repeats.ts'
+import type { Table } from './table.ts'
 import { looksWrong, type RosterText } from './text.ts'
 
 interface Findings extends Pick<Repeats, 'people' | 'shared'> {
-  readonly text: RosterText
+  readonly source: Letters & { readonly padsNumbers: boolean }
+  readonly table: Table
+  readonly fields: Fields
   /** Lines with a number that Excel has shortened. */
   readonly shortened: readonly number[]
   /** How the columns were found. */
   readonly found: 'by-name' | 'by-content' | 'chosen'
-  readonly header: readonly string[]
 }
+type Letters = Omit<RosterText, 'text'>
 
 export function warningsFor(findings: Findings): readonly string[] {
-  const { text, people, shared, shortened, found, header } = findings
+  const { source, table, fields, people, shared, shortened, found } = findings
+  const header = table.header?.cells ?? []
   if (people.length === 0)
     return [
       'No people were found. If the file has some, choose the columns with their names, addresses or numbers.',
     ]
   return [
-    ...lettersIn(people, text),
+    ...lettersIn(people, source),
+    ...fields.doubts,
+    ...otherTables(table, people),
+    ...severalInLine(table, fields),
+    ...(source.padsNumbers ? lostZeros(people) : []),
     ...(found === 'by-content' ? [columnsIn(people, header)] : []),
     ...(found === 'by-name' && isDoubtful(header)
       ? [`“${header.join(' ')}” was taken for the names of the columns, not for a person.`]
@@ -38,7 +47,7 @@ export function warningsFor(findings: Findings): readonly string[] {
   ]
 }
 
-function lettersIn(people: readonly Listed[], { guess, encoding }: RosterText): string[] {
+function lettersIn(people: readonly Listed[], { guess, encoding }: Letters): string[] {
   const wrong = people.filter(({ person }) => looksWrong(person.name))
   if (wrong.length > 0)
     return [
@@ -49,6 +58,50 @@ function lettersIn(people: readonly Listed[], { guess, encoding }: RosterText): 
   return [
     `The file does not say how its letters are stored. It was read as ${guess} (${encoding}). ` +
       `Check names such as ${names(accented)}.`,
+  ]
+}
+
+/** Another table is no reason to ask if each of its lines is about a person in the list. */
+function otherTables({ above, below }: Table, people: readonly Listed[]): string[] {
+  const known = new Set(
+    people.flatMap(({ person }) => [keyOf(person.name), ...identifiersOf(person)]),
+  )
+  const earlier = above.findIndex(({ cells }) => fieldsIn(cells) > 1)
+  const belowHeader = below.slice(below[0]?.cells.length === 1 ? 2 : 1)
+  const lost = [...(earlier < 0 ? [] : above.slice(earlier + 1)), ...belowHeader]
+    .filter(
+      ({ cells }) => cells.length > 1 && !cells.some((cell) => cell && known.has(keyOf(cell))),
+    )
+    .filter(({ cells }) => fieldsIn(cells) < 2 || cells.some((cell) => cell.includes('@')))
+    .map(({ number }) => number)
+  if (lost.length === 0) return []
+  return [
+    `The file has several tables, and only one was read. If the people in ${lines(lost)} belong to the class, add their table as a file of its own.`,
+  ]
+}
+
+/** Several people in one line would become one. */
+function severalInLine({ header, lines: all }: Table, { columns }: Fields): string[] {
+  const used = Object.values(columns)
+  const hasTwoAddresses = (cell = '') => new Set(cell.match(/[^\s<>,;:"()]+@[\w.-]+/g)).size > 1
+  const isRow = (cells: readonly string[]) =>
+    !header && all.length === 1 && cells.length > new Set(used).size
+  const crowded = all
+    .filter(({ cells }) => isRow(cells) || used.some((column) => hasTwoAddresses(cells[column])))
+    .map(({ number }) => number)
+  if (crowded.length === 0) return []
+  return [
+    `Only one person was read from ${crowded.length > 1 ? 'each of ' : ''}${lines(crowded)}. If there are more, give each person a line.`,
+  ]
+}
+
+function lostZeros(people: readonly Listed[]): string[] {
+  const number = people
+    .flatMap(({ person }) => [person.number, person.login])
+    .find((each) => /^[1-9]\d*$/.test(each ?? ''))
+  if (!number) return []
+  return [
+    `The workbook has a format that shows zeros in front of numbers, and such zeros are not read. If Excel shows “${number}” or other numbers with zeros in front, save the sheet as “CSV UTF-8”.`,
   ]
 }
 
@@ -105,7 +158,7 @@ function wrongAddresses(people: readonly Listed[]): string[] {
 const SHOWN = 3
 const more = (all: readonly unknown[]) =>
   all.length > SHOWN ? ` and ${all.length - SHOWN} more` : ''
-const quoted = (texts: readonly string[]): string =>
+export const quoted = (texts: readonly string[]): string =>
   texts
     .slice(0, SHOWN)
     .map((text) => `“${text}”`)

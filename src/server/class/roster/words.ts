@@ -70,15 +70,32 @@ const NUMBER = `SIS User ID, ID number, student number, student ID, student no, 
   nr. matricol, studienummer, kandidatnummer, opiskelijanumero, oppilasnumero, número d'identificació,
   номер студенческого билета, номер зачётной книжки, табельный номер, номер студентського квитка, факултетен номер,
   αριθμός μητρώου, ΑΜ, öğrenci no, öğrenci numarası, okul no, JMBAG, matični broj, vpisna številka, matriklinumber,
-  integration ID, identifier, sourcedId, external ID, number, номер, ID`
+  OrgDefinedId, integration ID, identifier, sourcedId, external ID, number, номер, ID`
 
-const LOGIN = `SIS Login ID, username, login, login name, login ID, user ID, user principal name, UPN, NetID, account, uid,
+const LOGIN = `SIS Login ID, username, login, login name, login ID, user ID, user principal name, UPN, participant ID (UPN),
+  NetID, account, uid,
   Benutzername, Anmeldename, Nutzername, Benutzerkennung, Kennung, Unikennung, identifiant, nom d'utilisateur,
   nombre de usuario, usuario, nome utente, nome de utilizador, nome de usuário, utilizador, gebruikersnaam,
   nazwa użytkownika, uživatelské jméno, přihlašovací jméno, používateľské meno, felhasználónév, nume de utilizator,
   nume utilizator, användarnamn, brugernavn, brukernavn, käyttäjätunnus, käyttäjänimi, nom d'usuari, логин,
   имя пользователя, логін, потребителско име, όνομα χρήστη, kullanıcı adı, korisničko ime, uporabniško ime, kasutajanimi,
   lietotājvārds, github username`
+
+/** Matches the plain titles of columns that may only count the lines. */
+export const VAGUE_NUMBERS = /^(ticket|guest|registrant)?(id|number|номер)$/u
+
+/** Matches the plain titles of columns that are about another person than the learner. */
+export const ANOTHER_PERSON =
+  /parent|guardian|mother|father|eltern|manager|supervisor|teacher|instructor|tutor|advis[eo]r|buyer|^order/
+
+/** What gradebooks and spreadsheets write in place of a name. `Max`, `Min` and `Sum` are missing, because they are names. */
+export const SUMMARIES =
+  listOf(`date, due date, points, max points, maximum points, maximum, minimum, out of, weight,
+  average, averages, class average, overall average, group average, course average, median, total, totals, grand total,
+  subtotal, count, standard deviation, Datum, Punkte, Durchschnitt, Kursdurchschnitt, Klassendurchschnitt, Mittelwert,
+  Summe, Gesamt, Anzahl, moyenne, moyenne de la classe, fecha, puntos, promedio, promedio de la clase, media de la clase,
+  punti, totale, media della classe, pontos, média da turma, punten, gemiddelde, totaal, punkty, średnia, razem,
+  дата, баллы, средний балл, итого, всего`)
 
 /** The words of a field, with their rank: the smaller the better. */
 export const WORDS: Readonly<
