@@ -41,15 +41,17 @@ export const CLASS_LIMITS = {
   rosterFirstLines: 20,
   /** How much of the text decides about its separator and its encoding. */
   rosterSampleChars: 100_000,
+  /** How many cells of a line decide whether another table begins there. Every line of the file is looked at. */
+  laterHeaderCells: 8,
   /** A column counts the lines if no number in it exceeds this many times the number of lines. */
   counterSpread: 3,
-  /** Largest workbook when it is unpacked. A sheet with 10,000 people and 30 columns has about 15 MiB. */
+  /** Largest workbook when it is unpacked. A sheet with 10,000 people and 30 columns has about 8 MiB. */
   workbookBytes: 32 * 1024 * 1024,
   /** How many files a workbook may have inside. It has about ten, and a few more for each sheet. */
   workbookFiles: 1_000,
   /** Memory and time for the process that reads a workbook. The largest roster needs a part of both. */
   workbookHeapMiB: 256,
-  workbookMs: 30_000,
+  workbookMs: 60_000,
   /** Longest e-mail address, number or login. Longer texts in these columns are remarks. */
   identifierChars: 200,
   /** Largest class file. With 200 learners who have finished the course, it has about 10 MB. */

@@ -31,17 +31,18 @@ export function openRosterDialog(desk: Desk) {
     const request: RosterRequest = { file: content, columns: chosen, ...save }
     return desk.ask<RosterPreview>('/roster', request)
   }
+  const choose: Choose = (name, column) => {
+    chosen = { ...chosen, [name]: column }
+    void look()
+  }
   const look = async () => {
-    try {
-      preview.replaceChildren(
-        ...previewOf(await ask(), (name, column) => {
-          chosen = { ...chosen, [name]: column }
-          void look()
-        }),
-      )
-    } catch (error) {
-      preview.replaceChildren(errorBlock(errorBody(error)))
-    }
+    const asked = chosen
+    const shown = await ask().then(
+      (read) => previewOf(read, choose),
+      (error: unknown) => [errorBlock(errorBody(error))],
+    )
+    // A workbook takes a while, so its answer can arrive after that for a later choice.
+    if (asked === chosen) preview.replaceChildren(...shown)
   }
   file.addEventListener('change', () => {
     chosen = {}

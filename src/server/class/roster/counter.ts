@@ -6,8 +6,8 @@ import { CLASS_LIMITS } from '../limits.ts'
  * Undefined for other cells.
  */
 export function counterIn(cells: readonly string[]): 'certain' | 'likely' | undefined {
-  // Words are totals, or a repeated header.
-  const values = cells.filter((cell) => /\d/.test(cell) && !/\s/.test(cell))
+  // Words are totals, errors of formulas, or a repeated header.
+  const values = cells.filter((cell) => /\d/.test(cell) && !/[\s!]/.test(cell))
   if (values.length === 0 || !values.every((cell) => /^#?(0|[1-9]\d*)(\.0?)?$/.test(cell)))
     return undefined
   const numbers = values.map((cell) => Number(cell.replace('#', '')))

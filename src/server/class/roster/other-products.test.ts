@@ -103,6 +103,17 @@ test('a counter is a number only if the instructor chooses it', () => {
   expect(read(text, { number: 0 })).toMatchObject({ people: [{ number: '4' }, {}], warnings: [] })
 })
 
+test('errors of formulas are no identifiers', () => {
+  const text =
+    'ID,Name,Email,Login\n1,Ann Hill,ann@example.org,#N/A\n#DIV/0!,Ben Ray,ben@example.org,#REF!'
+  expect(people(text)).toEqual([ANN, BEN])
+})
+
+test('Canvas’s export is recognised with moved columns and other blanks', () => {
+  const text = 'SIS Login ID,ID,Student\n,,Points\u{a0}Possible\nahill,124,"Hill, Ann"'
+  expect(read(text).people).toMatchObject([{ name: 'Ann Hill', canvasId: '124' }])
+})
+
 test('people of an earlier list with # still join, and are updated', () => {
   const earlier = { name: 'Ann Hill', email: null, number: null, login: '#ahill' }
   expect([isTypedFor(earlier, 'ahill'), isTypedFor(earlier, '#ahill')]).toEqual([true, true])

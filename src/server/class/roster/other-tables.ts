@@ -1,4 +1,5 @@
 /** Finds where a list ends in a file that has several tables, as the attendance report of a meeting does. */
+import { CLASS_LIMITS } from '../limits.ts'
 import { fieldOf, fieldsIn } from './columns.ts'
 import type { Line } from './lines.ts'
 import { plain } from './words.ts'
@@ -7,6 +8,10 @@ import { plain } from './words.ts'
 export const repeatsHeader = (cells: readonly string[], header: readonly string[]): boolean =>
   cells.length === header.length &&
   cells.every((cell, at) => plain(cell) === plain(header[at] ?? ''))
+
+/** Whether the first cells of a line name several fields. */
+export const hasTitles = (cells: readonly string[]): boolean =>
+  fieldsIn(cells.slice(0, CLASS_LIMITS.laterHeaderCells)) > 1
 
 /** The index of the line where another table begins, with its title. The number of lines if there is none. */
 export function endOfList(header: Line, lines: readonly Line[]): number {
@@ -18,8 +23,8 @@ export function endOfList(header: Line, lines: readonly Line[]): number {
     const isApart = followsGap(index) || lines[index - 1]?.cells.length === 1
     // A person's line can have known words, too: `Student` as a role or a surname.
     const isHeader = isApart
-      ? fieldsIn(cells) > 1 || fieldOf(cells[0] ?? '')?.word === 'nameOrHalf'
-      : fieldOf(cells[0] ?? '') !== undefined && fieldsIn(cells) > 1
+      ? hasTitles(cells) || fieldOf(cells[0] ?? '')?.word === 'nameOrHalf'
+      : fieldOf(cells[0] ?? '') !== undefined && hasTitles(cells)
     return isHeader && !repeatsHeader(cells, header.cells)
   })
   if (next < 0) return lines.length

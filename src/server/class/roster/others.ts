@@ -13,7 +13,7 @@ export function othersIn(
   const [role, status, enabled] = [at('role'), at('status'), at('enableduser')]
   return (cells) => {
     const value = (column: number) => cells[column]?.toLowerCase() ?? ''
-    if (cells.some((cell) => cell.toLowerCase() === 'points possible'))
+    if (cells.some((cell) => /^points\s+possible$/i.test(cell)))
       return 'It has the points of the exercises.'
     if (isCanvas && [...cells, cells.slice(0, canvasId).join('')].some(isTestStudent))
       return 'It is the test student of Canvas.'
@@ -25,7 +25,7 @@ export function othersIn(
   }
 }
 
-const isTestStudent = (name: string): boolean => /^(student\W*test|test student)$/i.test(name)
+const isTestStudent = (name: string): boolean => /^(student\W*test|test\s+student)$/i.test(name)
 
 /** Whether a name is the label of a line about the whole class, such as `Class average`. */
 export const isSummary = (name: string): boolean => SUMMARIES.has(plain(name))

@@ -4,6 +4,8 @@ import { CLASS_LIMITS } from '../limits.ts'
 
 /** How people write that there is no identifier. Names are not checked against it, because Null is a surname. */
 const NOTHING = /^([-–—?]+|n\/?a|null|nan|none|undefined)$/i
+/** What a spreadsheet writes for a formula that has failed. */
+const ERROR = /^#(N\/A|DIV\/0!|REF!|VALUE!|NAME\?|NUM!|NULL!|#+)$/
 /** A long number as Excel shows it: `1,23E+11`. Its last digits are lost. */
 const SHORTENED = /^\d([.,]\d+)?E\+?\d+$/i
 const ADDRESS = /[^\s<>()[\],;:"]+@[^\s<>()[\],;:"]+/
@@ -14,6 +16,7 @@ const TITLE = /,\s*((ph|m|d)\.?\s?d|[mb]\.?\s?(sc|a|eng|ed)|dipl\S*|dr|mba|jr|sr
 const bare = (text: string): string =>
   text
     .trim()
+    .replace(ERROR, '')
     .replace(/^="(.*)"$/su, '$1')
     .replace(/^'(?=[=+\-@\d])/, '')
     .replace(/[\s,;]+$/u, '')

@@ -2,6 +2,7 @@
 import { fieldOf, fieldsIn } from './columns.ts'
 import type { Fields } from './fields.ts'
 import { identifiersOf, keyOf, nameKey } from './identity.ts'
+import { hasTitles } from './other-tables.ts'
 import type { Listed } from './people.ts'
 import type { Repeats } from './repeats.ts'
 import type { Table } from './table.ts'
@@ -66,13 +67,13 @@ function otherTables({ above, below }: Table, people: readonly Listed[]): string
   const known = new Set(
     people.flatMap(({ person }) => [keyOf(person.name), ...identifiersOf(person)]),
   )
-  const earlier = above.findIndex(({ cells }) => fieldsIn(cells) > 1)
+  const earlier = above.findIndex(({ cells }) => hasTitles(cells))
   const belowHeader = below.slice(below[0]?.cells.length === 1 ? 2 : 1)
   const lost = [...(earlier < 0 ? [] : above.slice(earlier + 1)), ...belowHeader]
     .filter(
       ({ cells }) => cells.length > 1 && !cells.some((cell) => cell && known.has(keyOf(cell))),
     )
-    .filter(({ cells }) => fieldsIn(cells) < 2 || cells.some((cell) => cell.includes('@')))
+    .filter(({ cells }) => cells.some((cell) => cell.includes('@')) || !hasTitles(cells))
     .map(({ number }) => number)
   if (lost.length === 0) return []
   return [

@@ -17,7 +17,8 @@ function textOf(value) {
 }
 
 const sheets = await readWorkbook(new Blob([await buffer(process.stdin)]))
-const printed = sheets.map(({ sheet, data }) => ({
+// A sheet that is a chart has no cells.
+const printed = sheets.map(({ sheet, data = [] }) => ({
   name: sheet,
   rows: data.map((row) => row.slice(0, row.findLastIndex((cell) => cell !== null) + 1).map(textOf)),
 }))

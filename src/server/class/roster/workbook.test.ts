@@ -37,6 +37,12 @@ test('of several sheets, the one with a header is read, and the others are named
   expect(warnings).toEqual([expect.stringContaining('sheet “A” was read, not “Notes”, “B”.')])
 })
 
+test('a sheet that is a chart is ignored', async () => {
+  const sheets = '<sheet name="Chart" r:id="chart"/><sheet name="A" r:id="s0"/>'
+  const more = { 'xl/workbook.xml': `<workbook><sheets>${sheets}</sheets></workbook>` }
+  expect(await readSheets({ A: LIST }, more)).toMatchObject({ people: [{}, {}], warnings: [] })
+})
+
 test('lines that Excel did not split are split', async () => {
   const { people } = await readSheets({ A: [['Name;Email'], ['Ann Hill;ann@example.org']] })
   expect(people).toMatchObject([{ name: 'Ann Hill', email: 'ann@example.org' }])
