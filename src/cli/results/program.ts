@@ -51,7 +51,7 @@ export function addResultsCommands(command: AddCommand, io: Io, end: End): void 
       ]),
     )
     .option('--from <file>', 'the output of `halab grade --json`; repeatable', files)
-    .option('--roster <file>', 'with --from: CSV file with the people of the course')
+    .option('--roster <file>', 'with --from: CSV or .xlsx file with the people of the course')
     .addHelpText('after', EXPORT_HELP)
     .action(async (file: string | undefined, options: ExportOptions) => {
       const { exportResults } = await import('./export.ts')

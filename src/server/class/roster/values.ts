@@ -8,7 +8,8 @@ const NOTHING = /^([-–—?]+|n\/?a|null|nan|none|undefined)$/i
 const ERROR = /^#(N\/A|DIV\/0!|REF!|VALUE!|NAME\?|NUM!|NULL!|#+)$/
 /** A long number as Excel shows it: `1,23E+11`. Its last digits are lost. */
 const SHORTENED = /^\d([.,]\d+)?E\+?\d+$/i
-const ADDRESS = /[^\s<>()[\],;:"]+@[^\s<>()[\],;:"]+/
+/** The search starts only where a word begins, so that its time does not grow with the square of a long cell. */
+const ADDRESS = /(?<![^\s<>()[\],;:"])[^\s<>()[\],;:"]+@[^\s<>()[\],;:"]+/
 /** What follows a name after a comma, but is no first name. */
 const TITLE = /,\s*((ph|m|d)\.?\s?d|[mb]\.?\s?(sc|a|eng|ed)|dipl\S*|dr|mba|jr|sr|i{2,3}|iv)\.?$/i
 
@@ -43,6 +44,10 @@ export function emailOf(cell: string): string | null {
   const text = bare(cell).replace(/^mailto:/i, '')
   return textOrNull(ADDRESS.exec(text)?.[0] ?? text)
 }
+
+/** Whether a cell has different addresses. */
+export const hasSeveralAddresses = (cell = ''): boolean =>
+  new Set(cell.toLowerCase().match(new RegExp(ADDRESS, 'g'))).size > 1
 
 /** Splits a cell such as `Anna Müller <anna@example.org>` into the name and the address. */
 export function nameAndEmail(cell: string): {

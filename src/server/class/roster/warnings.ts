@@ -7,6 +7,7 @@ import type { Listed } from './people.ts'
 import type { Repeats } from './repeats.ts'
 import type { Table } from './table.ts'
 import { looksWrong, type RosterText } from './text.ts'
+import { hasSeveralAddresses } from './values.ts'
 
 interface Findings extends Pick<Repeats, 'people' | 'shared'> {
   readonly source: Letters & { readonly padsNumbers: boolean }
@@ -84,11 +85,12 @@ function otherTables({ above, below }: Table, people: readonly Listed[]): string
 /** Several people in one line would become one. */
 function severalInLine({ header, lines: all }: Table, { columns }: Fields): string[] {
   const used = Object.values(columns)
-  const hasTwoAddresses = (cell = '') => new Set(cell.match(/[^\s<>,;:"()]+@[\w.-]+/g)).size > 1
   const isRow = (cells: readonly string[]) =>
     !header && all.length === 1 && cells.length > new Set(used).size
   const crowded = all
-    .filter(({ cells }) => isRow(cells) || used.some((column) => hasTwoAddresses(cells[column])))
+    .filter(
+      ({ cells }) => isRow(cells) || used.some((column) => hasSeveralAddresses(cells[column])),
+    )
     .map(({ number }) => number)
   if (crowded.length === 0) return []
   return [
