@@ -18,7 +18,11 @@ import { columnsOf, FIELD_WORDS, previewWords } from './roster-words.ts'
 const SHOWN_PEOPLE = 6
 
 export function openRosterDialog(desk: Desk) {
-  const file = el('input', { type: 'file', required: true, accept: '.csv,.tsv,.txt,text/csv' })
+  const file = el('input', {
+    type: 'file',
+    required: true,
+    accept: '.csv,.tsv,.txt,.xlsx,text/csv',
+  })
   const preview = el('div', { class: 'roster-preview', role: 'status' })
   let chosen: Partial<Record<RosterField, number | null>> = {}
   let content = ''
@@ -27,17 +31,18 @@ export function openRosterDialog(desk: Desk) {
     const request: RosterRequest = { file: content, columns: chosen, ...save }
     return desk.ask<RosterPreview>('/roster', request)
   }
+  const choose: Choose = (name, column) => {
+    chosen = { ...chosen, [name]: column }
+    void look()
+  }
   const look = async () => {
-    try {
-      preview.replaceChildren(
-        ...previewOf(await ask(), (name, column) => {
-          chosen = { ...chosen, [name]: column }
-          void look()
-        }),
-      )
-    } catch (error) {
-      preview.replaceChildren(errorBlock(errorBody(error)))
-    }
+    const asked = chosen
+    const shown = await ask().then(
+      (read) => previewOf(read, choose),
+      (error: unknown) => [errorBlock(errorBody(error))],
+    )
+    // A workbook takes a while, so its answer can arrive after that for a later choice.
+    if (asked === chosen) preview.replaceChildren(...shown)
   }
   file.addEventListener('change', () => {
     chosen = {}
@@ -57,7 +62,7 @@ export function openRosterDialog(desk: Desk) {
       field(
         'File',
         file,
-        'A CSV file, as your school or company exports it. You see how halab reads it before you save it.',
+        'A CSV or Excel file (.xlsx), as your school or company exports it. You see how halab reads it before you save it.',
       ),
       preview,
     ],
