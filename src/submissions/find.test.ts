@@ -121,7 +121,7 @@ test.each<[string, readonly string[], string]>([
     ],
     'Ann Hill,Ben Ray',
   ],
-  ['GitHub Classroom', ['tour-annlee/a.sh', 'tour-b-ray/a.sh'], 'annlee,b-ray'],
+  ['GitHub Classroom', ['tour-annlee/a.sh', 'tour-b-ray/a.sh'], 'tour-annlee,tour-b-ray'],
   ['numbered teams', ['team-1/a.sh', 'team-2/a.sh'], 'team-1,team-2'],
   [
     'Sakai',
@@ -191,8 +191,8 @@ test('with --each, the folder of the only learner is not divided', async () => {
 
 test('names that only look like those of Canvas are not joined', async () => {
   expect(Object.keys(await found(filled(['in/lab_1_2_ann.sh', 'in/lab_1_2_ben.sh'])))).toEqual([
-    'ann',
-    'ben',
+    'lab_1_2_ann',
+    'lab_1_2_ben',
   ])
 })
 

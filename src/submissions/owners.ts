@@ -3,7 +3,6 @@ import type { GradeNote, LmsLearner, Origin } from '../wire/grades.ts'
 import type { Entry } from './entry.ts'
 import { isGradescopeList, submittersIn } from './gradescope.ts'
 import { type LmsName, lmsNamesOf } from './lms-names.ts'
-import { sharedPrefixOf } from './shared-prefix.ts'
 
 export interface Submission {
   readonly id: string
@@ -46,7 +45,7 @@ export async function submissionsAmong(siblings: readonly Placed[]): Promise<Fou
   const joined = [...Map.groupBy(owned, keyOf).values()].flatMap(join)
   const used = new Set([...plain, ...joined.flatMap(({ parts }) => parts)].map(({ path }) => path))
   return {
-    submissions: [...joined.map(({ submission }) => submission), ...byOwnNames(plain)],
+    submissions: [...joined.map(({ submission }) => submission), ...plain.map(byOwnName)],
     skipped: siblings.map(({ path }) => path).filter((path) => !used.has(path)),
   }
 }
@@ -80,16 +79,7 @@ function join(all: readonly Owned[]): { submission: Submission; parts: readonly 
 const isReceipt = ({ name }: Owned): boolean =>
   name.origin.platform === 'blackboard' && name.rest === ''
 
-/** GitHub Classroom's `tour-annlee` and `tour-bkim` are `annlee` and `bkim`, but `team-1` and `team-2` stay. */
-function byOwnNames(placed: readonly Placed[]): Submission[] {
-  const names = placed.map(({ entry: { kind, name } }) =>
-    kind === 'file' ? name.replace(/(?<=.)\.\w+(\.gz)?$/, '') : name,
-  )
-  const prefix = new Set(names).size > 1 ? sharedPrefixOf(names, '-_') : ''
-  const short = names.map((name) => name.slice(prefix.length))
-  const ids = short.every((name) => name.length > 1 && /\p{L}/u.test(name)) ? short : names
-  return placed.map(({ path, entry }, at) => ({
-    ...{ id: ids[at] ?? entry.name, path, learner: null, origin: null },
-    ...{ entries: [entry], notes: [] },
-  }))
+function byOwnName({ path, entry }: Placed): Submission {
+  const id = entry.kind === 'file' ? entry.name.replace(/(?<=.)\.\w+(\.gz)?$/, '') : entry.name
+  return { id, path, learner: null, origin: null, entries: [entry], notes: [] }
 }
