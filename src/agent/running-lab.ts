@@ -12,6 +12,7 @@ import type { AgentEvent, FaultReceipt, FaultRequest } from '../wire/agent-api.t
 import type { Evidence, LabState } from '../wire/evidence.ts'
 import type { NodeSummary, RunSummary } from '../wire/lab.ts'
 import { REPAIRS } from '../wire/repairs.ts'
+import type { Results } from '../wire/results.ts'
 import type { MapState } from '../wire/state.ts'
 import type { BootedCluster } from './boot/boot.ts'
 import { beginFiles, type FilesMaker } from './boot/cluster-files.ts'
@@ -238,6 +239,7 @@ export class RunningLab implements Lab {
       // Keep the machines for the next boot only if the lab was healthy. Otherwise, the engine creates new ones.
       const { state } = this.#status
       if (state === 'ready' || state === 'paused') this.booted?.cluster.keepForRestart?.()
+      this.#tellLastResults()
       this.#status.to('resetting')
       const files = beginFiles()
       await this.#epoch[Symbol.asyncDispose]()
@@ -254,6 +256,7 @@ export class RunningLab implements Lab {
   async end(): Promise<void> {
     if (this.#over.signal.aborted) return
     this.#over.abort()
+    this.#tellLastResults()
     this.#status.to('ended')
     await this.#epoch[Symbol.asyncDispose]()
     this.log[Symbol.dispose]()
@@ -281,7 +284,15 @@ export class RunningLab implements Lab {
 
   async #grade(): Promise<void> {
     if (this.#status.state !== 'ready') return
-    const results = await this.grading.evaluate()
+    this.#tell(await this.grading.evaluate())
+  }
+
+  /** Before a reset or the end: a check or an answer may have earned points since the last grading. */
+  #tellLastResults(): void {
+    if (['ready', 'paused'].includes(this.#status.state)) this.#tell(this.grading.results())
+  }
+
+  #tell(results: Results): void {
     if (this.#events.publishResults(results)) this.#archive.keepResults(results)
   }
 

@@ -72,6 +72,7 @@ export function createStatus(parts: StatusParts): Status {
     nodes,
     memoryBytes: memoryBytes(),
     stage,
+    ...(run.unattended && { unattended: true }),
     ...(error && { error }),
     ...parts.more(),
   })

@@ -38,6 +38,8 @@ export interface LaunchRequest {
   readonly pool?: true
   /** Set if other learners use this machine, too. The lab then has stricter limits. */
   readonly inClass?: boolean
+  /** Set if a command runs scripts in the lab. A server then saves no score of it. */
+  readonly unattended?: boolean
   /** Set if the agent must write a tape. HALAB_TAPE=1 sets it for every lab. */
   readonly tape?: boolean
   readonly onStep?: (step: string) => void
@@ -78,6 +80,7 @@ export async function launchRun(
     ...(gogc !== undefined && { gogc }),
     programs: request.programs,
     ...(request.pool && { pool: true }),
+    ...(request.unattended && { unattended: true }),
     ...(request.inClass && { inClass: true }),
     ...((request.tape || process.env['HALAB_TAPE'] === '1') && { tape: true }),
   }

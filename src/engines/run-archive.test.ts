@@ -21,7 +21,7 @@ test('when results arrive faster than the disk can write, only the last ones rem
   for (let score = 0; score <= 3; score += 1) archive.keepResults(scored(score))
   await archive[Symbol.asyncDispose]()
   expect(await read(folder)).toEqual(scored(3))
-  expect(await readdir(folder)).toEqual(['results.json'])
+  expect(await readdir(folder)).toEqual(['best.json', 'results.json'])
 })
 
 test('results that cannot be written leave the previous ones intact, and are written later', async () => {

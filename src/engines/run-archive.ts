@@ -1,10 +1,12 @@
 /**
- * Writes the files of a run that are kept besides its evidence: its summary and the last verdicts. While the disk is
+ * Writes the files of a run that are kept besides its evidence: its summary, the last verdicts and the best score. While the disk is
  * full, the files keep their previous content. The new content is written once there is room.
  */
+import { readFileSync } from 'node:fs'
 import { DISK_LIMITS, replaceFile } from '../disk/index.ts'
 import type { RunSummary } from '../wire/lab.ts'
 import type { Results } from '../wire/results.ts'
+import type { BestScore } from '../wire/score.ts'
 
 /**
  * Mode of all files in an archive. The group can read them, because it is the user's if the lab has a uid of its own.
@@ -28,6 +30,7 @@ export function openRunArchive(folder: string): RunArchive {
   let writing: Promise<void> | undefined
   let timer: NodeJS.Timeout | undefined
   let error: Error | undefined
+  let best = bestIn(folder)
 
   const write = async () => {
     try {
@@ -61,7 +64,14 @@ export function openRunArchive(folder: string): RunArchive {
   }
   return {
     keepRun: ({ unwritten: _passes, notice: _passesToo, ...run }) => keep('run', run),
-    keepResults: (results) => keep('results', results),
+    keepResults(results) {
+      keep('results', results)
+      const { score, max } = results
+      if (score <= best) return
+      // A reset takes the points away. A server that was down at the time must still find them.
+      best = score
+      keep('best', { score, max, at: new Date().toISOString() } satisfies BestScore)
+    },
     get error() {
       return error
     },
@@ -70,5 +80,14 @@ export function openRunArchive(folder: string): RunArchive {
       await flush()
       clearTimeout(timer)
     },
+  }
+}
+
+/** The best score in an archive that is opened again, e.g. by a new relay. */
+function bestIn(folder: string): number {
+  try {
+    return (JSON.parse(readFileSync(`${folder}/best.json`, 'utf8')) as BestScore).score
+  } catch {
+    return 0
   }
 }

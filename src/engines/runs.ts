@@ -46,6 +46,8 @@ export interface RunFile {
   readonly pool?: true
   /** Set if the lab has stricter limits, because other learners use this machine, too. */
   readonly inClass?: true
+  /** Set if a command runs scripts in the lab, and no person works in it. */
+  readonly unattended?: true
   /** Set if the agent writes a tape, from which the run can be graded again. */
   readonly tape?: true
   /** Both are set if the lab runs in a cluster, and the relay serves it here. `archive` is the folder for its copy. */
@@ -94,7 +96,7 @@ export async function connectRun(name: string, client: ClientName = 'cli'): Prom
  * Returns all running labs, oldest first, and removes the folders of labs whose agent is gone. With `only`, other names
  * are left out: a lab that is too busy to answer then delays only those who ask for it.
  */
-export async function listRuns(only?: ReadonlySet<string>): Promise<RunSummary[]> {
+export async function listRuns(only?: Pick<ReadonlySet<string>, 'has'>): Promise<RunSummary[]> {
   await requireSafeRuntime()
   const names = await readdir(runtimeDir()).catch(() => [] as string[])
   const asked = names.filter((name) => NAME_PATTERN.test(name) && (only?.has(name) ?? true))
@@ -160,6 +162,7 @@ export function starting(run: RunFile, lab: string): RunSummary {
     nodes: [],
     memoryBytes: null,
     stage: 'launch',
+    ...(run.unattended && { unattended: true }),
     ...(run.pool &&
       !isClaimed(runFolder(run.name)) && {
         pool: { claimedAt: null, claimedMs: null },

@@ -68,9 +68,7 @@ async function laptop(link = `${school.origin}/join/#${code}`): Promise<Laptop> 
       (await fixture.api(cookie, method, path, body)).json as never,
     async grade(results) {
       const page = await knock(fixture, `/ws/runs/${RUN.name}/events`, { cookie })
-      const lab = await vi.waitUntil(() => fixture.agent.sockets.at(-1)?.socket, PATIENCE)
-      lab.send(JSON.stringify({ type: 'run', run: RUN }))
-      lab.send(JSON.stringify({ type: 'results', results }))
+      fixture.agent.publish(results)
       return page
     },
   }

@@ -11,6 +11,7 @@ import type { AgentClient } from '../wire/agent-client.ts'
 import type { Evidence } from '../wire/evidence.ts'
 import type { RunSummary } from '../wire/lab.ts'
 import type { Results } from '../wire/results.ts'
+import { type BestScore, readBestScore } from '../wire/score.ts'
 import type { KeptRun } from '../wire/server-api.ts'
 import type { RecordingHead } from './recording.ts'
 
@@ -20,6 +21,9 @@ import type { RecordingHead } from './recording.ts'
  */
 export const ARCHIVE_ID = /^[a-z0-9][a-z0-9-]{0,30}(\.[0-9TZ.-]{24})?$/
 
+/** Largest JSON file of an archive that is read. The results of a large lab have some kilobytes. */
+const JSON_BYTES = 4 * 1024 * 1024
+
 export interface Archive {
   readonly run: RunSummary
   /** The evidence as it was written: JSON lines. */
@@ -28,12 +32,32 @@ export interface Archive {
 
 /** Lists the runs that can be replayed, newest first. With `only`, runs with other names are not even read. */
 export async function listArchives(only?: ReadonlySet<string>): Promise<KeptRun[]> {
-  const ids = await readdir(runsFolder()).catch(() => [] as string[])
-  const isAsked = (id: string) => ARCHIVE_ID.test(id) && (only?.has(nameIn(id)) ?? true)
-  const kept = await Promise.all(ids.filter(isAsked).map(summaryOf))
+  const kept = await Promise.all((await archiveIds(only)).map(summaryOf))
   return kept
     .filter((each) => each !== undefined)
     .sort((a, b) => b.startedAt.localeCompare(a.startedAt))
+}
+
+export interface ArchivedScore {
+  readonly run: RunSummary
+  readonly best: BestScore
+}
+
+/** Lists the best score of each run that has points, in the order in which the scores were earned. */
+export async function bestScores(only?: ReadonlySet<string>): Promise<ArchivedScore[]> {
+  const found: ArchivedScore[] = []
+  // One at a time, because a class leaves thousands of archives.
+  for (const id of await archiveIds(only)) {
+    const best = readBestScore(await json(id, 'best'))
+    const run = best && (await json<RunSummary>(id, 'run'))
+    if (best && run?.name === nameIn(id)) found.push({ run, best })
+  }
+  return found.sort((a, b) => a.best.at.localeCompare(b.best.at))
+}
+
+async function archiveIds(only: ReadonlySet<string> | undefined): Promise<string[]> {
+  const ids = await readdir(runsFolder()).catch(() => [] as string[])
+  return ids.filter((id) => ARCHIVE_ID.test(id) && (only?.has(nameIn(id)) ?? true))
 }
 
 /** Deletes the archives of these runs. Throws if one cannot be deleted. */
@@ -139,12 +163,13 @@ async function openKept(path: string): Promise<FileHandle> {
 }
 
 /**
- * Reads a JSON file of an archive. Returns undefined if the file is missing, comes from an older halab, or was
+ * Reads a JSON file of an archive. Returns undefined if the file is missing or too large, comes from an older halab, or was
  * half-written when the machine went down.
  */
 async function json<T>(id: string, name: string): Promise<T | undefined> {
   try {
     await using file = await openKept(join(runsFolder(), id, `${name}.json`))
+    if ((await file.stat()).size > JSON_BYTES) return undefined
     return JSON.parse(await file.readFile('utf8')) as T
   } catch {
     return undefined

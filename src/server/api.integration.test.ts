@@ -199,12 +199,10 @@ test('progress: lessons, answers, and the best results from events and checks ar
   await put('leader-election/one-acts', 'seen')
   expect((await put('../x', 'seen')).status).toBe(400)
 
-  const count = fixture.agent.sockets.length
-  const socket = await knock(fixture, '/ws/runs/tour-abcd/events', { cookie })
-  await vi.waitFor(() => expect(fixture.agent.sockets).toHaveLength(count + 1))
-  const agent = fixture.agent.sockets.at(-1)?.socket
-  agent?.send(JSON.stringify({ type: 'results', results: resultsOf(2) }))
-  await new Promise((resolve) => socket.once('message', resolve))
+  fixture.agent.publish(resultsOf(2))
+  await vi.waitFor(async () =>
+    expect((await get('/api/progress')).json['passed']).toEqual(['tour']),
+  )
   await post('/api/runs/tour-abcd/check')
   await post('/api/runs/tour-abcd/tasks/q1/answer', { value: 'cp-2' })
   expect((await get('/api/progress')).json).toEqual({
@@ -222,7 +220,6 @@ test('progress: lessons, answers, and the best results from events and checks ar
     solutions: [],
     passed: ['tour'],
   })
-  socket.terminate()
 })
 
 test('progress: the last answer to a lesson’s question is stored with the page’s verdict', async () => {

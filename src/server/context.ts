@@ -1,6 +1,7 @@
 /** Everything that the routes share. */
 import type { IncomingMessage } from 'node:http'
 import type { Destinations } from './destinations/index.ts'
+import type { Following } from './following/index.ts'
 import type { Address } from './guard.ts'
 import type { Lti } from './lti/index.ts'
 import type { Metrics } from './metrics.ts'
@@ -30,6 +31,7 @@ export interface ServerContext extends ClassParts {
   /** The progress of a person. */
   progressOf(person: string): ProgressBook
   readonly outbox: Outbox
+  readonly following: Following
   readonly labOwners: LabOwners
   /** Set on a learner's own machine that has joined a class (`halab join`). */
   readonly ownSeat: OwnSeat | undefined

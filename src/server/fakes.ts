@@ -41,7 +41,9 @@ interface FakeAgent extends AsyncDisposable {
   readonly socketPath: string
   /** Requests in the order of their arrival, e.g. `POST /v1/faults {…}`. */
   readonly asked: string[]
-  /** Open WebSockets by path. */
+  /** Sends results to the server that follows the lab, now or when it connects. */
+  publish(results: Results): void
+  /** Open WebSockets of pages by path. */
   readonly sockets: { path: string; headers: IncomingHttpHeaders; socket: WebSocket }[]
   /** Score in the results that the agent returns. */
   score: number
@@ -51,14 +53,21 @@ interface FakeAgent extends AsyncDisposable {
 
 /** Answers with the wire types of a real agent. Its WebSockets echo what they receive. */
 async function startFakeAgent(socketPath: string): Promise<FakeAgent> {
+  const followers = new Set<WebSocket>()
+  const events = [JSON.stringify({ type: 'run', run: RUN })]
   const agent: FakeAgent = {
     socketPath,
     asked: [],
     sockets: [],
     score: 1,
     tasks: [],
+    publish(results) {
+      const event = JSON.stringify({ type: 'results', results })
+      events[1] = event
+      for (const follower of followers) follower.send(event)
+    },
     async [Symbol.asyncDispose]() {
-      for (const { socket } of agent.sockets) socket.terminate()
+      for (const socket of sockets.clients) socket.terminate()
       await closed(server)
     },
   }
@@ -100,6 +109,10 @@ async function startFakeAgent(socketPath: string): Promise<FakeAgent> {
       return
     }
     sockets.handleUpgrade(incoming, stream, head, (socket) => {
+      if (incoming.headers['x-halab-client'] === 'relay') {
+        followers.add(socket)
+        return events.forEach((event) => socket.send(event))
+      }
       agent.sockets.push({ path, headers: incoming.headers, socket })
       socket.on('message', (frame: Buffer, binary) => socket.send(frame, { binary }))
     })

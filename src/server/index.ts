@@ -13,6 +13,7 @@ import { createApp } from './app.ts'
 import { responseHeaders } from './content-policy.ts'
 import type { ServerContext } from './context.ts'
 import { createDestinations } from './destinations/index.ts'
+import { followLabs } from './following/index.ts'
 import { pagesOf } from './lessons.ts'
 import { SERVER_LIMITS } from './limits.ts'
 import { listen } from './listen.ts'
@@ -214,6 +215,9 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
   const logOut = (person: string) => {
     for (const session of sessions.endAllOf(person)) sockets.endSession(session)
   }
+  const lti = createLti({ ...classParts, root, origin, store, course, outbox, now, logOut })
+  // After all listeners of the outbox exist, because they must hear of the first score.
+  const following = followLabs({ ...classParts, state, store, runs, labOwners, progressOf, warn })
   const context: ServerContext = {
     ...classParts,
     ...labs,
@@ -230,7 +234,8 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
     progressOf,
     outbox,
     pool,
-    lti: createLti({ ...classParts, root, origin, store, course, outbox, now, logOut }),
+    lti,
+    following,
     sockets,
     metrics,
     closing: closing.signal,
@@ -245,7 +250,7 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
     for (const server of servers)
       server.on('upgrade', (request, stream, head) => void upgrade(request, stream, head))
     announce(token.current)
-    const following = options.ownSeat?.follow(ownCourse(context))
+    const reporting = options.ownSeat?.follow(ownCourse(context))
     return {
       get url() {
         return urlWith(token.current)
@@ -266,7 +271,8 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
       async close() {
         closing.abort()
         const installed = runs.installer?.[Symbol.asyncDispose]()
-        await following?.[Symbol.asyncDispose]()
+        await reporting?.[Symbol.asyncDispose]()
+        following[Symbol.dispose]()
         clearTimeout(unannounced)
         removeServerFile(state, port)
         classParts.feeds[Symbol.dispose]()
@@ -286,6 +292,7 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
       },
     }
   } catch (error) {
+    following[Symbol.dispose]()
     await outbox[Symbol.asyncDispose]()
     await closeServers()
     throw error

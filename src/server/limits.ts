@@ -32,8 +32,6 @@ export const SERVER_LIMITS = {
   enginesMs: 10_000,
   /** Time for a peer to confirm the end of a socket, and for requests to finish when the server closes. */
   closeMs: 2_000,
-  /** How often a learner's own machine looks whether the reported lab is still running. Pages normally report its end. */
-  ownLabMs: 5_000,
   /** When more relayed bytes than this wait for the receiving side, the sending side is paused. */
   relayBytes: 1024 * 1024,
 

@@ -1,7 +1,6 @@
 /** What the server of a learner's own machine tells the class, and lets it watch. */
 import type { ServerContext } from './context.ts'
-import { HalabError, isHalabError } from '../errors.ts'
-import { SERVER_LIMITS } from './limits.ts'
+import { HalabError } from '../errors.ts'
 import type { OwnCourse } from './own-seat.ts'
 import { OWNER } from './people/person.ts'
 import { progressFile } from './store/progress-file.ts'
@@ -9,20 +8,8 @@ import { progressFile } from './store/progress-file.ts'
 type Sources = Pick<ServerContext, 'runs' | 'activity' | 'progressOf'>
 
 export function ownCourse({ runs, activity, progressOf }: Sources): OwnCourse {
-  let lookedAtMs = 0
-  /** Forgets a lab that has ended while no page of it was open. */
-  const dropEnded = async (): Promise<void> => {
-    const { run } = activity.of(OWNER.id)
-    if (!run || Date.now() - lookedAtMs < SERVER_LIMITS.ownLabMs) return
-    lookedAtMs = Date.now()
-    // `pool`: this question is no use of the lab, and must not keep it from pausing.
-    await runs.connect(run.name, 'pool').catch((error: unknown) => {
-      if (isHalabError(error) && error.code === 'unknown-run') activity.run(OWNER.id, null)
-    })
-  }
   return {
     async report() {
-      await dropEnded()
       const { run, results, activeAtMs } = activity.of(OWNER.id)
       const progress = progressOf(OWNER.id).read()
       const [latest] = [...progress.lessons].sort((a, b) =>

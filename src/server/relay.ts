@@ -8,26 +8,19 @@ export interface RelayOptions {
   readonly page: WebSocket
   /** The socket to the agent, which may still be connecting. Frames from the page wait until it is open. */
   readonly agent: WebSocket
-  /** Called with each text frame of the agent. */
-  readonly observe?: (text: string) => void
   /** Replaces the text frames of the agent. Frames for which it returns null are dropped. */
   readonly translate?: (text: string) => string | null
   /** Called when the page sends something, i.e. when its user types. */
   readonly typed?: () => void
 }
 
-export function relay({ page, agent, observe, translate, typed }: RelayOptions): void {
+export function relay({ page, agent, translate, typed }: RelayOptions): void {
   page.pause()
   agent.on('open', () => page.resume())
   pipe(page, agent)
   pipe(agent, page, translate)
   // Text frames are also sent without a user, e.g. when the window changes its size.
   if (typed) page.on('message', (_frame, isBinary) => isBinary && typed())
-  if (observe) {
-    agent.on('message', (frame: RawData, isBinary) => {
-      if (!isBinary) observe(textOf(frame))
-    })
-  }
   // The agent answers 404 if it does not have the terminal any more. If it does not answer, the lab is gone.
   agent.on('unexpected-response', (_request, response) => {
     const gone = response.statusCode === 404

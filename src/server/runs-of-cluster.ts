@@ -5,6 +5,7 @@ import { LIMITS } from '../engines/pods/limits.ts'
 import type { ClusterRoom } from '../engines/pods/template.ts'
 import { HalabError } from '../errors.ts'
 import { loadLab } from '../grading/labs/load.ts'
+import { bestScores } from '../recording/archives.ts'
 import { programsOf } from '../wire/addons.ts'
 import { agentClient } from '../wire/agent-client.ts'
 import type { RunSummary } from '../wire/lab.ts'
@@ -43,6 +44,7 @@ export function runsOfCluster(root: string): Runs {
       if ((await agent.get<RunSummary>('/v1/run')).engine === 'kind') throw onlyPods()
       return agent
     },
+    bestScores,
     at: agentClient,
     end: endRun,
   }

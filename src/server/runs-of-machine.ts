@@ -5,6 +5,7 @@ import { requireRoom } from '../engines/machine.ts'
 import { prepareLabs } from '../engines/prepare.ts'
 import { HalabError } from '../errors.ts'
 import { loadLab } from '../grading/labs/load.ts'
+import { bestScores } from '../recording/archives.ts'
 import type { OnProgress, ProgramSource } from '../toolchain/index.ts'
 import { programsOf } from '../wire/addons.ts'
 import { agentClient } from '../wire/agent-client.ts'
@@ -71,6 +72,7 @@ export function runsOfMachine(options: RunsOptions): Runs {
       if (isKind) throw notShared()
       return agent
     },
+    bestScores,
     at: agentClient,
     end: endRun,
   }

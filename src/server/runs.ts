@@ -3,6 +3,7 @@ import type { EngineListing, RunSummary } from '../wire/lab.ts'
 import type { MachineCpu } from '../engines/cpu/index.ts'
 import type { LaunchRequest } from '../engines/launch.ts'
 import type { ClusterRoom } from '../engines/pods/template.ts'
+import type { ArchivedScore } from '../recording/archives.ts'
 import type { Installer } from './installation/index.ts'
 
 /** Access to running labs, which `src/engines` implements. */
@@ -16,7 +17,9 @@ export interface Runs {
   /** Starts a lab, and resolves once its agent answers. */
   launch(request: LabRequest, signal?: AbortSignal): Promise<AgentClient>
   /** Lists all running labs or, with `only`, those with these names. */
-  list(only?: ReadonlySet<string>): Promise<RunSummary[]>
+  list(only?: Pick<ReadonlySet<string>, 'has'>): Promise<RunSummary[]>
+  /** The best scores of running and ended labs or, with `only`, of those with these names. Absent without archives. */
+  readonly bestScores?: (only?: ReadonlySet<string>) => Promise<ArchivedScore[]>
   engines(): Promise<readonly EngineListing[]>
   /** Throws `unknown-run`. */
   connect(name: string, client: ClientName): Promise<AgentClient>

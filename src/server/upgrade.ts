@@ -6,7 +6,6 @@ import type { Duplex } from 'node:stream'
 import { WebSocket, WebSocketServer } from 'ws'
 import { errorBody, HalabError } from '../errors.ts'
 import { agentSocketUrl, type AgentClient } from '../wire/agent-client.ts'
-import type { AgentEvent } from '../wire/agent-api.ts'
 import { TERMINAL_CLOSE, TERMINAL_PROTOCOL, type TerminalRole } from '../wire/terminal.ts'
 import type { Feeds } from './class/feeds.ts'
 import { renamedEvent } from './class/own-machines.ts'
@@ -193,10 +192,11 @@ async function connect(
   page.pause()
   try {
     const client = await context.runs.connect(door.run, 'page')
-    // Nothing may be awaited between the creation of the agent's socket and `relay`, or its first events are missed.
-    const options = await listeners(context, door, visitor, client)
     if (page.readyState !== page.OPEN) return
     const { createConnection } = client
+    // A learner's own machine reports its lab itself.
+    if (door.kind === 'events' && !createConnection)
+      page.once('close', context.following.shown(door.run))
     const url = createConnection
       ? `ws://lab${door.path}`
       : agentSocketUrl(client.socketPath, door.path)
@@ -215,7 +215,7 @@ async function connect(
       maxPayload: SERVER_LIMITS.agentFrameBytes,
       perMessageDeflate: false,
     })
-    relay({ page, agent, ...options })
+    relay({ page, agent, ...listeners(context, door, visitor, client) })
   } catch (error) {
     const { code } = errorBody(error)
     const unknown = code.startsWith('unknown-')
@@ -223,41 +223,14 @@ async function connect(
   }
 }
 
-async function listeners(
+function listeners(
   context: ServerContext,
   { kind, run }: EventsDoor | TerminalDoor,
   { person }: Visitor,
   { createConnection }: AgentClient,
-): Promise<Omit<RelayOptions, 'page' | 'agent'>> {
+): Omit<RelayOptions, 'page' | 'agent'> {
   if (kind === 'terminal') return { typed: () => context.activity.seen(person.id) }
-  // The learner's own machine reports the results itself.
-  if (createConnection) return { translate: (text) => renamedEvent(text, run) }
-  return { observe: eventsReader(context, await context.labOwners.ofRunning(run)) }
-}
-
-/**
- * Reads the state and the results of a lab on their way to the page, and saves results with a new score for the learner
- * whose lab it is. The progress book stores only the best.
- */
-function eventsReader(
-  { progressOf, activity, warn }: ServerContext,
-  owner: string,
-): (text: string) => void {
-  let last = -1
-  return (text) => {
-    if (!/^{"type":"(run|results)"/.test(text)) return
-    try {
-      const event = JSON.parse(text) as Extract<AgentEvent, { type: 'run' | 'results' }>
-      if (event.type === 'run')
-        return activity.run(owner, event.run.state === 'ended' ? null : event.run)
-      activity.results(owner, event.results)
-      if (event.results.score === last) return
-      progressOf(owner).results(event.results)
-      last = event.results.score
-    } catch (error) {
-      warn(error, 'results not kept')
-    }
-  }
+  return createConnection ? { translate: (text) => renamedEvent(text, run) } : {}
 }
 
 function refuse(stream: Duplex, status: number, body: object): void {

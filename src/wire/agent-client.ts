@@ -32,8 +32,8 @@ export interface EvidenceOptions {
 /** Name of the client. It decides whether a request counts as use of the lab. A lab that is not used may be paused. */
 export type ClientName = (typeof CLIENTS)[number]
 /**
- * Names of all clients. `pool` is a server that has started the lab in advance, and `relay` copies the archive of a lab
- * that runs as a Pod. Their requests do not count as use.
+ * Names of all clients. `pool` is a server that has started the lab in advance, and `relay` copies what a lab
+ * reports: to the archive of a lab that runs as a Pod, or to the server's database. Their requests do not count as use.
  */
 export const CLIENTS = ['cli', 'page', 'lab', 'gate', 'pool', 'relay'] as const
 

@@ -12,7 +12,7 @@ const MAX_LAG_BYTES = 1 << 20
 
 export function serveEvents(lab: Lab, socket: WebSocket, client: ClientName): void {
   const send = (event: AgentEvent) => {
-    // The relay keeps only these two, and maps would be most of the traffic through the cluster's API server.
+    // The relay and the server keep only these two, and maps would be most of the traffic.
     if (client === 'relay' && event.type !== 'run' && event.type !== 'results') return
     if (socket.readyState !== socket.OPEN) return
     if (socket.bufferedAmount > MAX_LAG_BYTES && event.type !== 'run') return

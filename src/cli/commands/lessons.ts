@@ -78,7 +78,7 @@ export async function lessons(
   const launch = (lab: string) => {
     const launched = launching.then(async () => {
       const programs = await programsOfLabs([lab], root)
-      return launchRun({ lab, course: root, engine, seed, programs }, signal)
+      return launchRun({ lab, course: root, engine, seed, programs, unattended: true }, signal)
     })
     launching = launched.catch(() => undefined)
     return launched

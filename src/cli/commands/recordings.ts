@@ -70,7 +70,10 @@ async function make(
   { name, lab, title, preparation, source }: Script,
   signal: AbortSignal,
 ): Promise<Made> {
-  const agent = await launchRun({ lab, programs: await programsOfLabs([lab]) }, signal)
+  const agent = await launchRun(
+    { lab, programs: await programsOfLabs([lab]), unattended: true },
+    signal,
+  )
   await using run = await gateRun(agent, signal)
   const act = async (commands: string) => {
     const { exitCode, output } = await run.script(commands, SCRIPT_LIMIT_MS)

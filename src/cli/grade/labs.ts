@@ -46,7 +46,10 @@ export async function startLab(
 ): Promise<SubmissionLab> {
   const name = freshName()
   const programs = programsOf(spec.addons)
-  const agent = await launchRun({ lab: spec.id, name, course, programs, inClass: true }, signal)
+  const agent = await launchRun(
+    { lab: spec.id, name, course, programs, inClass: true, unattended: true },
+    signal,
+  )
   await using onFailure = new AsyncDisposableStack()
   const held = onFailure.use(await holdRun(name))
   const run = await gateRun(agent, signal)

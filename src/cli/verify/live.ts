@@ -57,7 +57,10 @@ export async function runLive(
   const memory = options.resume && !record && (await memoryOf(labs, options))
   const start: StartRun = async (lab) => {
     const request = { lab, course, engine, programs: programs.get(lab) ?? [], tape: record }
-    const agent = await launchRun({ ...request, ...(seed !== undefined && { seed }) }, signal)
+    const agent = await launchRun(
+      { ...request, unattended: true, ...(seed !== undefined && { seed }) },
+      signal,
+    )
     const run = await gateRun(agent, signal)
     const archive = join(stateDir(), 'runs', run.name)
     return {

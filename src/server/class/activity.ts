@@ -1,5 +1,5 @@
 /**
- * What learners are doing right now, from the events that pass through the server on their way to the pages. It is only
+ * What learners are doing right now, from the events of the labs that their pages show. It is only
  * in memory: after a restart, the pages connect again and the labs send everything again.
  */
 import type { SeatReport } from '../../wire/class-api.ts'

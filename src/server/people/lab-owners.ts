@@ -12,6 +12,8 @@ export type Lab = Pick<RunSummary, 'name' | 'startedAt'>
 export interface LabOwners {
   /** Id of the person whose lab this is. */
   of(lab: Lab): string
+  /** False while the database cannot be read. All labs then seem to be the owner's. */
+  areKnown(): boolean
   /** Like `of`, for the lab that is running under this name. Throws `unknown-run`. */
   ofRunning(name: string): Promise<string>
   /** The lab belongs to this person from now on. */
@@ -59,6 +61,10 @@ export function createLabOwners(
     of(lab) {
       load()
       return owners.get(keyOf(lab))?.person ?? OWNER.id
+    },
+    areKnown() {
+      load()
+      return isLoaded
     },
     async ofRunning(name) {
       load()

@@ -28,8 +28,11 @@ export interface ProgressBook {
    * when the lesson was last opened.
    */
   lesson(id: string, state: 'seen' | 'done'): void
-  /** Saves the result of a lab. An earlier result is replaced only by a better one. A score of 0 is not saved. */
-  results(results: Pick<Results, 'lab' | 'score' | 'max'>): void
+  /**
+   * Saves the result of a lab. An earlier result is replaced only by a better one. A score of 0 is not saved.
+   * `earnedAt` is given if the result was not graded just now.
+   */
+  results(results: Pick<Results, 'lab' | 'score' | 'max'>, earnedAt?: string): void
   /** Like `results`, after a check that the person has asked for. `failed` has the ids of the tasks that failed it. */
   check(results: Pick<Results, 'lab' | 'score' | 'max'>, failed: readonly string[]): void
   answer(lab: string, value: string, result: Pick<TaskResult, 'id' | 'status'>): void
@@ -163,8 +166,11 @@ export function createProgressBook(
         return doneAt === null || wasDone ? [] : [{ type: 'lesson', lesson: id, at: time }]
       })
     },
-    results(results) {
-      if (results.score > 0) record('here', (database, time) => saveScore(database, results, time))
+    results(results, earnedAt) {
+      if (results.score <= 0) return
+      record('here', (database, time) =>
+        saveScore(database, results, earnedAt !== undefined && earnedAt < time ? earnedAt : time),
+      )
     },
     check({ lab, score, max }, failed) {
       record('here', (database, time) => {

@@ -9,6 +9,7 @@ import { WebSocketServer, type RawData, type WebSocket } from 'ws'
 import type { Pty } from '../../engines/types.ts'
 import { createTerminalSession, type TerminalSession } from '../../terminal/index.ts'
 import type { AgentEvent } from '../../wire/agent-api.ts'
+import type { RunSummary } from '../../wire/lab.ts'
 import type { Results } from '../../wire/results.ts'
 import { RUN } from '../fakes.ts'
 
@@ -18,6 +19,8 @@ export interface FakeLab extends AsyncDisposable {
   readonly name: string
   /** Everything that the program in the terminal was sent. */
   readonly typed: string
+  /** The name that each client of its events has given. */
+  readonly clients: readonly string[]
   /** Everything that the program has printed, including what it repeated. */
   readonly printed: string
   print(text: string): void
@@ -28,11 +31,16 @@ export interface FakeLab extends AsyncDisposable {
 /** The socket of the lab with this name. */
 export const socketOf = (folder: string, name: string): string => join(folder, `${name}.sock`)
 
-export async function startFakeLab(folder: string, name: string): Promise<FakeLab> {
+export async function startFakeLab(
+  folder: string,
+  name: string,
+  more: Partial<RunSummary> = {},
+): Promise<FakeLab> {
   const size = { cols: 80, rows: 24 }
   const program = echoingProgram()
   const session = await createTerminalSession({ pty: program.pty, title: 'cp-1', size })
-  const run = { ...RUN, name }
+  const run = { ...RUN, name, ...more }
+  const clients: string[] = []
   const pages = new Set<WebSocket>()
   let results: Results = {
     ...{ version: 1, lab: run.lab, name, engine: run.engine, seed: run.seed },
@@ -54,8 +62,9 @@ export async function startFakeLab(folder: string, name: string): Promise<FakeLa
     else response.writeHead(404).end('{"error":{"code":"unknown-path","message":"no such path"}}')
   })
   const sockets = new WebSocketServer({ server, perMessageDeflate: false })
-  sockets.on('connection', (socket, { url }) => {
+  sockets.on('connection', (socket, { url, headers }) => {
     if (url !== '/v1/events') return attach(session, socket)
+    clients.push(String(headers['x-halab-client']))
     const first: AgentEvent[] = [
       { type: 'run', run },
       { type: 'results', results },
@@ -69,6 +78,7 @@ export async function startFakeLab(folder: string, name: string): Promise<FakeLa
   await once(server, 'listening')
   return {
     name,
+    clients,
     get typed() {
       return Buffer.concat(program.typed).toString()
     },

@@ -26,9 +26,11 @@ const runs: Runs = {
     if (name === undefined) throw new HalabError('no-memory', 'all labs are taken')
     return agentClient(socketOf(labs, name))
   },
-  list: () =>
+  list: (only) =>
     Promise.all(
-      names.map((name) => agentClient(socketOf(labs, name), 'pool').get<RunSummary>('/v1/run')),
+      names
+        .filter((name) => only?.has(name) ?? true)
+        .map((name) => agentClient(socketOf(labs, name), 'pool').get<RunSummary>('/v1/run')),
     ),
   engines: async () => [{ name: 'namespaces', missing: [] }],
   async connect(name, client) {

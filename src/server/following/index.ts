@@ -1,0 +1,169 @@
+/**
+ * Follows each running lab, so that its score reaches the database, and from there the outbox, without a page. Scores
+ * that were earned while the server was down come from the labs' archives.
+ */
+import { join } from 'node:path'
+import type { RunSummary } from '../../wire/lab.ts'
+import type { Results } from '../../wire/results.ts'
+import { readScore, type Score } from '../../wire/score.ts'
+import type { Activity } from '../class/activity.ts'
+import type { LabOwners } from '../people/lab-owners.ts'
+import { isKept } from '../pool/plan.ts'
+import type { Runs } from '../runs.ts'
+import type { Store } from '../store/database.ts'
+import type { ProgressBook } from '../store/progress.ts'
+import { listenToLab } from './lab-socket.ts'
+import { FOLLOW_LIMITS } from './limits.ts'
+import { openSavedScores } from './saved-scores.ts'
+
+export interface Following extends Disposable {
+  /**
+   * A page shows this lab until the returned function is called. The class view has the lab that a page of its owner
+   * has shown last.
+   */
+  shown(name: string): () => void
+}
+
+interface Sources {
+  /** The server's state folder. */
+  readonly state: string
+  readonly store: Pick<Store, 'unwritten'>
+  readonly runs: Runs
+  readonly labOwners: LabOwners
+  readonly activity: Activity
+  readonly progressOf: (person: string) => ProgressBook
+  readonly warn: (error: unknown, what: string) => void
+}
+
+interface Followed {
+  run: RunSummary
+  results?: Results
+  /** The score that was saved last. It falls when the lab is reset. */
+  score: number
+  readonly socket: Disposable
+}
+
+export function followLabs(sources: Sources): Following {
+  const { store, runs, labOwners, activity, progressOf, warn } = sources
+  const saved = openSavedScores(join(sources.state, 'saved-scores.json'))
+  const followed = new Map<string, Followed>()
+  /** One entry for each open page. */
+  const pages = new Set<{ readonly name: string }>()
+  /** Name of the lab that the class view has, by person. */
+  const current = new Map<string, string>()
+  /** Labs that were not followed for a while. Undefined until the archives of all labs have been read. */
+  let missed: Set<string> | undefined
+  let isLooking = false
+  let isClosed = false
+
+  /** Returns false if the score has to be saved later. */
+  function save(run: RunSummary, { score, max }: Score, at?: string): boolean {
+    if (score === 0 || run.unattended) return true
+    // While the owners are unknown, the score of a learner would go to the owner of the server.
+    if (isClosed || isKept(run) || !labOwners.areKnown()) return false
+    try {
+      progressOf(labOwners.of(run)).results({ lab: run.lab, score, max }, at)
+      saved.add(run, score)
+      return true
+    } catch (error) {
+      warn(error, 'results not kept')
+      return false
+    }
+  }
+
+  function saveNew(lab: Followed): void {
+    const score = readScore(lab.results)
+    if (score && score.score !== lab.score && save(lab.run, score)) lab.score = score.score
+  }
+
+  function show({ run, results }: Followed): void {
+    const person = labOwners.of(run)
+    const hasPage = [...pages].some(({ name }) => name === run.name)
+    if (!hasPage && current.get(person) !== run.name) return
+    current.set(person, run.name)
+    activity.run(person, run.state === 'ended' ? null : run)
+    if (results) activity.results(person, results)
+  }
+
+  async function follow(listed: RunSummary): Promise<void> {
+    const { name, startedAt } = listed
+    // A lab that does not answer yet, or has just ended, is left to the next look.
+    const socketPath = (await runs.connect(name, 'relay').catch(() => undefined))?.socketPath
+    if (!socketPath || isClosed || followed.has(name)) return
+    let isSameLab = false
+    const socket = listenToLab(socketPath, {
+      onEvent(event) {
+        if (event.type === 'run') {
+          // A later lab may have got the name since the list was made. The next look finds that lab.
+          isSameLab = event.run.startedAt === startedAt
+          if (!isSameLab) return socket[Symbol.dispose]()
+          lab.run = { ...event.run, name, lab: listed.lab }
+        } else if (event.type === 'results' && isSameLab) {
+          lab.results = event.results
+          saveNew(lab)
+        } else return
+        show(lab)
+      },
+      onClose() {
+        followed.delete(name)
+        missed?.add(name)
+        const person = isClosed ? undefined : labOwners.of(listed)
+        if (person !== undefined && current.get(person) === name) activity.run(person, null)
+      },
+    })
+    const lab: Followed = { run: listed, score: 0, socket }
+    followed.set(name, lab)
+  }
+
+  async function readArchives(): Promise<void> {
+    const names = missed
+    if (names?.size === 0) return
+    missed = new Set()
+    const archived = (await runs.bestScores?.(names)) ?? []
+    if (!names) saved.keepOnly(archived.map(({ run }) => run))
+    for (const { run, best } of archived)
+      if (best.score > saved.of(run) && !save(run, best, best.at)) missed.add(run.name)
+  }
+
+  async function look(): Promise<void> {
+    if (isLooking) return
+    isLooking = true
+    try {
+      // The archives come first, because they know when a score was earned.
+      await readArchives()
+      // Labs that are followed are not asked, because a lab measures its memory to answer.
+      const others = await runs.list({ has: (name) => !followed.has(name) })
+      await Promise.all(others.map(follow))
+      for (const lab of followed.values()) saveNew(lab)
+      if (!isClosed) writeSaved()
+    } catch (error) {
+      warn(error, 'labs not followed')
+    }
+    isLooking = false
+  }
+
+  /** A score that waits in memory for a full disk must come from its archive again after a restart. */
+  function writeSaved(): void {
+    if (!store.unwritten) saved.write()
+  }
+
+  const timer = setInterval(() => void look(), FOLLOW_LIMITS.lookEveryMs).unref()
+  void look()
+
+  return {
+    shown(name) {
+      const page = { name }
+      pages.add(page)
+      const lab = followed.get(name)
+      if (lab) show(lab)
+      else void look()
+      return () => void pages.delete(page)
+    },
+    [Symbol.dispose]() {
+      isClosed = true
+      clearInterval(timer)
+      for (const { socket } of followed.values()) socket[Symbol.dispose]()
+      writeSaved()
+    },
+  }
+}
