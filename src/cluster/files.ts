@@ -23,6 +23,7 @@ import type {
 } from './spec.ts'
 import { checkTimers } from './timers.ts'
 import { HAPROXY_CONFIG, KEEPALIVED_CONFIG, unitFiles, unitsOf } from './units.ts'
+import { usualFiles, usualFolders } from './usual-files.ts'
 
 /**
  * Creates all files of every node of a new cluster, with new keys, and the agent's own credentials. Throws
@@ -72,6 +73,7 @@ async function kitOf(
   const files = new Map(
     Object.entries({
       ...baseSystem(node, spec.topology),
+      ...usualFiles(node),
       ...shellFiles(node),
       [`${homeOf(node)}/.ssh/lab-key`]: secret(`${sshKey}\n`),
       ...unitFiles(unitsOf(node, spec)),
@@ -80,7 +82,8 @@ async function kitOf(
       ...(kubelet && packageFiles(spec.release ?? CURRENT)),
     }),
   )
-  return { files, directories: directoriesOf(node), ...(kubelet && { kubelet }) }
+  const directories = new Map([...usualFolders(node), ...directoriesOf(node)])
+  return { files, directories, ...(kubelet && { kubelet }) }
 }
 
 async function roleFiles(node: NodeSummary, spec: ClusterSpec, pki: Pki): Promise<Files> {

@@ -145,6 +145,8 @@ export function insteadOfUnit(name: string): string | undefined {
   if (/^(etcd|kube-(apiserver|controller-manager|scheduler|proxy)|coredns)$/.test(name)) {
     return `On the cluster's nodes, ${name} runs in a Pod. To see it, type: crictl ps --name ${name}`
   }
+  if (name === 'keepalived')
+    return 'Only the load balancers of a lab that has two run keepalived. A single one always has the address lb.'
   if (/^sshd?$/.test(name)) return 'You reach every node by ssh, although no sshd is running there.'
   return undefined
 }

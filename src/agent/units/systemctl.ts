@@ -8,7 +8,7 @@ import { dependencies, listUnitFiles, listUnits } from './systemctl-lists.ts'
 import { cat, show, status } from './systemctl-views.ts'
 import { EMPTY_LISTS, OTHER_VERBS, SYSTEMCTL_HELP, SYSTEMCTL_OPTIONS } from './systemctl-words.ts'
 import { entryOf, readOptions, TOOL_VERSION, ToolUsage, type Tool, type ToolCall } from './tool.ts'
-import { fullName, isPattern, named } from './unit-names.ts'
+import { bareName, fullName, isPattern, named } from './unit-names.ts'
 
 /** Exit statuses of https://www.freedesktop.org/software/systemd/man/252/systemctl.html#Exit%20status */
 const NOT_ACTIVE = 3
@@ -21,7 +21,7 @@ export function systemctl(init: Init, by: string, power: MachinePower): Tool {
     if (options.flags.has('version')) return print(call, TOOL_VERSION)
     const [verb = 'list-units', ...typed] = options.rest
     const isList = verb.startsWith('list-')
-    const names = isList ? typed : withoutPatterns(typed, init)
+    const names = isList ? typed : withoutRuntime(withoutPatterns(typed, init), verb, init, call)
     if (typed.length > 0 && names.length === 0) return 0
     const machine = entryOf(POWER, verb)
     if (machine) {
@@ -52,6 +52,25 @@ const POWER: Readonly<Record<string, PowerProgram>> = {
 function print(call: ToolCall, text: string): number {
   call.out(text)
   return 0
+}
+
+/** What guides for kubeadm ask of containerd's unit. */
+const RUNTIME_VERBS = new Set(['start', 'restart', 'reload', 'enable'])
+
+/** A node with a kubelet always serves containerd's socket, so there is nothing to do for these verbs. */
+function withoutRuntime(
+  names: readonly string[],
+  verb: string,
+  init: Init,
+  call: ToolCall,
+): readonly string[] {
+  const others = names.filter((name) => bareName(name) !== 'containerd')
+  if (others.length === names.length || !RUNTIME_VERBS.has(verb)) return names
+  if (!init.find('kubelet') || init.find('containerd')) return names
+  call.err(
+    `Nothing to ${verb} for containerd.service: the kubelet of this lab runs containers itself.\n`,
+  )
+  return others
 }
 
 function withoutPatterns(typed: readonly string[], init: Init): readonly string[] {

@@ -2,6 +2,7 @@
  * A node's sandbox as bubblewrap arguments. The function is pure, so that what a node may see can be read and tested.
  */
 import { posix } from 'node:path'
+import { HAPROXY_SOCKET } from '../../cluster/balancer.ts'
 import {
   KUBERNETES_LIBEXEC,
   RUNTIME_SOCKET,
@@ -76,6 +77,10 @@ export function bwrapArgs(options: SandboxOptions): string[] {
     ...['--perms', '1777', ...size(256), '--tmpfs', '/tmp'],
     ...['--perms', '0755', ...size(64), '--tmpfs', '/run'],
     ...(learner ? [] : ['--symlink', posix.dirname(RUNTIME_SOCKET), '/run/containerd']),
+    // Debian's haproxy.cfg has the socket there. Through the link, it is where the recorder reads it.
+    ...(node.role === 'load-balancer'
+      ? ['--symlink', posix.dirname(HAPROXY_SOCKET), '/run/haproxy']
+      : []),
     ...['--bind', `${own}/etc`, '/etc', '--bind', `${own}/var`, '/var'],
     ...['--bind', `${own}/root`, '/root', '--bind', `${own}/home`, '/home'],
     ...(learner ? [] : SPARE_FOLDERS.flatMap((path) => ['--bind', own + path, path])),

@@ -8,12 +8,14 @@ import { runtimeFiles } from '../../../cluster/runtime-files.ts'
 import { shellFiles } from '../../../cluster/shell-files.ts'
 import type { ClusterSpec, NodeKit } from '../../../cluster/spec.ts'
 import { HAPROXY_CONFIG, type Unit, unitFiles, unitsOf } from '../../../cluster/units.ts'
+import { usualFiles, usualFolders } from '../../../cluster/usual-files.ts'
 import type { NodeSummary } from '../../../wire/lab.ts'
 
 export function machineFiles(node: NodeSummary, spec: ClusterSpec, sshKey: string): NodeKit {
   const isBalancer = node.role === 'load-balancer'
   const files = {
     ...baseSystem(node, spec.topology),
+    ...usualFiles(node),
     ...shellFiles(node),
     [`${homeOf(node)}/.ssh/lab-key`]: secret(`${sshKey}\n`),
     ...unitFiles(isBalancer ? unitsOf(node, spec) : enabledUnits(node, spec)),
@@ -26,7 +28,7 @@ export function machineFiles(node: NodeSummary, spec: ClusterSpec, sshKey: strin
   ]
   return {
     files: new Map(Object.entries(files)),
-    directories: new Map(folders.map((path) => [path, 0o755])),
+    directories: new Map([...usualFolders(node), ...folders.map((path) => [path, 0o755] as const)]),
   }
 }
 
