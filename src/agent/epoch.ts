@@ -3,6 +3,7 @@ import { DEFAULT_TIMERS } from '../cluster/facts.ts'
 import type { Cluster } from '../engines/types.ts'
 import { HalabError } from '../errors.ts'
 import type { History, LiveQuery, SetupContext } from '../grading/index.ts'
+import { withNeeded } from '../wire/addons.ts'
 import { isApart } from '../wire/map-cuts.ts'
 import type { BootedCluster } from './boot/boot.ts'
 import { booterOf, requestFor } from './boot/by-engine.ts'
@@ -15,6 +16,7 @@ import { type Direction, startDirector } from './director.ts'
 import { endpointWriter } from './endpoint-writer.ts'
 import { engineIo } from './engine-io.ts'
 import type { Lab } from './lab.ts'
+import { warnOfNoEffect } from './no-effect/index.ts'
 import type { Pace } from './pace/pace.ts'
 import { pauseCluster, type PausedCluster } from './pause-cluster.ts'
 import { type Recorder, type RecorderOptions, startRecorder } from './recorder/index.ts'
@@ -109,8 +111,9 @@ export class Epoch implements AsyncDisposable {
   }
 
   #startRecorder(booted: BootedCluster): Recorder {
-    const { spec, log } = this.#lab
+    const { run, spec, log } = this.#lab
     const { clock, pace, isGraded } = this.#shared
+    const addons = booted.learnerBuilds ? undefined : withNeeded(spec.addons ?? [])
     return startRecorder({
       ...{ booted, clock, pace, isGraded },
       topology: spec.topology,
@@ -119,6 +122,9 @@ export class Epoch implements AsyncDisposable {
       record: (observation) => void log.append(observation),
       noRoom: () => log.noRoom,
       writes: spec.recorder?.writes ?? 'on',
+      // kind has a network plugin, storage, kube-proxy and DNS of its own.
+      alongside:
+        run.engine === 'kind' ? undefined : (api, signal) => warnOfNoEffect(api, addons, signal),
       isExplained: (a, b) => isApart(this.#lab.map(), a, b),
     })
   }

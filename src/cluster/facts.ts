@@ -123,3 +123,7 @@ export const CA_DAYS = 3650
  * afterwards.
  */
 export const BACKDATE_MINUTES = 5
+
+/** Whether the objects in this namespace are those of the control plane or of an addon, and not a learner's. */
+export const isAddonNamespace = (namespace = ''): boolean =>
+  ['kube-system', 'knative-serving', 'linkerd'].includes(namespace)

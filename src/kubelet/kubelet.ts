@@ -1,14 +1,12 @@
 import { join } from 'node:path'
 import type { Node } from '../engines/types.ts'
 import type { KubePod } from '../kube/index.ts'
-import type { Addon } from '../wire/addons.ts'
 import { followApiPods } from './api-sync/api-pods.ts'
 import type { ApiPods } from './api-sync/api-pods.ts'
 import { createEventWriter } from './api-sync/events.ts'
 import { machineFacts } from './api-sync/machine-facts.ts'
 import type { NodeFacts } from './api-sync/node-object.ts'
 import { keepLease, keepNodeStatus, labelRole, registerNode } from './api-sync/node-registration.ts'
-import { warnOfService } from './api-sync/service-warning.ts'
 import { DEFAULT_TIMERS } from './common/limits.ts'
 import type { KubeletTimers } from './common/limits.ts'
 import { repeat, rest } from './common/repeat.ts'
@@ -37,8 +35,6 @@ export interface KubeletOptions {
   readonly preset?: Preset | undefined
   /** Resolves when the API server is up. If absent, requests are repeated until the server answers. */
   readonly serverUp?: Promise<void> | undefined
-  /** All addons of the lab. If given, the kubelet warns of new Services that cannot work without others. */
-  readonly addons?: readonly Addon[] | undefined
   /**
    * Folder where the agent creates Unix sockets. The path must be short, because a socket's path has at most 107 bytes.
    */
@@ -85,9 +81,7 @@ export async function startKubelet(options: KubeletOptions): Promise<Kubelet> {
   const { client, identified } = undo.use(openApi({ ...shared, timeoutMs, serverUp }, identity))
   const events = createEventWriter(client, nodeName, signal)
   const objects = createApiObjects(client, signal)
-  const services = createServices(client, shared, (service) => {
-    if (options.addons) void warnOfService(client, options.addons, service)
-  })
+  const services = createServices(client, shared)
   const tokens = createTokens(client, signal)
   let api: ApiPods | undefined
   const pods = createPods({

@@ -5,11 +5,9 @@ import type { Node } from '../../engines/types.ts'
 import { createKubeClient } from '../../kube/index.ts'
 import { installedKubeletVersion } from '../../kubelet/common/installed-version.ts'
 import { type ContainerRuntime, type Kubelet, startKubelet } from '../../kubelet/index.ts'
-import { type Addon, withNeeded } from '../../wire/addons.ts'
 import type { Init } from '../units/index.ts'
 
 export interface KubeletSetting {
-  readonly addons: readonly Addon[]
   readonly credentials: AgentCredentials
   /** Credentials that the lab has issued to the node's kubelet; absent if the lab has not made the node join. */
   readonly kubelet?: KubeletCredentials
@@ -48,8 +46,6 @@ export function startKubeletOf(
     serverUp,
     socketDir,
     preset: issued && { certificate: issued.kubeletClient.cert, admin },
-    // A learner who builds the cluster also decides about its addons.
-    addons: issued && withNeeded(options.addons),
     facts: {
       bootId: asUuid(init.journal.boots.at(-1)?.id ?? runtime.bootId),
       version: installedKubeletVersion(node),

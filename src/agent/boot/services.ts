@@ -8,6 +8,7 @@ import {
   type ContainerRuntime,
   type Kubelet,
 } from '../../kubelet/index.ts'
+import type { Addon } from '../../wire/addons.ts'
 import type { Topology } from '../../wire/lab.ts'
 import { exposeSsh } from '../ssh/listener.ts'
 import {
@@ -30,6 +31,7 @@ export interface NodeServices {
 
 export interface ServiceOptions extends KubeletSetting {
   readonly topology: Topology
+  readonly addons: readonly Addon[]
   readonly process: (event: ProcessEvent) => void
   readonly gogc?: number | undefined
   readonly isAtRest: () => boolean

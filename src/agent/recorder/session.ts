@@ -10,6 +10,7 @@ import { agentClient } from '../boot/agent-client.ts'
 import type { BootedCluster } from '../boot/boot.ts'
 import type { LabClock } from '../clock.ts'
 import { LIMITS } from '../limits.ts'
+import type { ApiServers } from '../no-effect/index.ts'
 import type { Pace } from '../pace/pace.ts'
 import { probeApi } from './api-probes.ts'
 import { probeApp } from './app-probes.ts'
@@ -30,6 +31,8 @@ export interface SessionOptions {
   readonly record: (observation: Observation) => void
   /** Whether a grader has asked for the results of this probe. */
   readonly isGraded: (target: string, op: ApiObservation['op']) => boolean
+  /** Starts work that shares the recorder's connections to the API servers, and ends with them. */
+  readonly alongside?: ((api: ApiServers, signal: AbortSignal) => void) | undefined
   /** Whether the evidence already explains why two nodes cannot reach each other. */
   readonly isExplained: (a: string, b: string) => boolean
 }
@@ -126,6 +129,7 @@ function observeApi(
   }
   const servers = new Map(controlPlanes.map(({ name, address }) => [name, clientOf(address)]))
   for (const each of memory.objects) each.start({ servers, health, clock, record }, signal)
+  options.alongside?.({ servers, onLost: (...words) => health.onLost(...words) }, signal)
   return held
 }
 

@@ -17,12 +17,7 @@ export interface Services {
   variables(pod: KubePod, source: PodSource): Promise<Record<string, string>>
 }
 
-/** `onAdded` is called with each Service that is created while the kubelet watches. */
-export function createServices(
-  client: KubeClient,
-  { activity, signal }: LoopContext,
-  onAdded: (service: KubeService) => void,
-): Services {
+export function createServices(client: KubeClient, { activity, signal }: LoopContext): Services {
   const held = new Map<string, KubeService>()
   let synced = false
   const known = Promise.withResolvers<void>()
@@ -36,7 +31,6 @@ export function createServices(
         known.resolve()
       },
       onEvent({ type, object }: { type: string; object: KubeService }) {
-        if (type === 'ADDED') onAdded(object)
         if (type === 'DELETED') held.delete(nameOf(object))
         else held.set(nameOf(object), object)
       },

@@ -12,9 +12,10 @@ import {
 import { hostnameOf, type PodSource } from '../common/pod-name.ts'
 import { podStatus } from './pod-status.ts'
 import type { PodFailure } from './pod-status.ts'
-import { refusal, unenforced } from './refusal.ts'
+import { refusal } from './refusal.ts'
 import { refusedContainer } from './refused-container.ts'
 import { infeasibleResize } from './resize.ts'
+import { unenforced } from './unenforced.ts'
 import type { PodIdentity } from '../runtime/container-spec.ts'
 import type { WorkerContext, ContainerWorker } from './worker-context.ts'
 

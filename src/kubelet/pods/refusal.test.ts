@@ -1,7 +1,9 @@
+import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import type { KubeContainer, KubePod } from '../../kube/index.ts'
 import { knownImages } from '../runtime/images.ts'
-import { refusal, unenforced } from './refusal.ts'
+import { refusal } from './refusal.ts'
+import { UNENFORCED, unenforced } from './unenforced.ts'
 
 const images = knownImages()
 
@@ -89,4 +91,26 @@ test('settings without an effect are listed', () => {
     ...['readOnlyRootFilesystem', 'capabilities', 'seccompProfile', 'hostUsers'],
     ...['emptyDir.sizeLimit', 'emptyDir.medium'],
   ])
+})
+
+test('settings for host names, mounts and SELinux are listed, too', () => {
+  const volumeMounts = [{ name: 'a', mountPath: '/a', mountPropagation: 'HostToContainer' }]
+  const securityContext = { seLinuxOptions: { level: 's0' } }
+  const spec = { securityContext, setHostnameAsFQDN: true, resources: { limits: { cpu: '1' } } }
+  expect(unenforced(pod({ volumeMounts }, spec))).toEqual([
+    ...['resources.limits', 'seLinuxOptions', 'setHostnameAsFQDN', 'mountPropagation'],
+  ])
+})
+
+test('the settings of addons and of their sidecars are not listed', () => {
+  const securityContext = { runAsNonRoot: true }
+  expect(unenforced(pod({ securityContext }, {}, 'knative-serving'))).toEqual([])
+  const initContainers = [{ name: 'linkerd-proxy', securityContext }]
+  const volumes = [{ name: 'linkerd-identity-end-entity', emptyDir: { medium: 'Memory' } }]
+  expect(unenforced(pod({}, { initContainers, volumes }))).toEqual([])
+})
+
+test('the manual lists every setting without an effect', () => {
+  const manual = readFileSync(new URL('../../../docs/engines.md', import.meta.url), 'utf8')
+  for (const field of Object.keys(UNENFORCED)) expect(manual).toContain(`\`${field}\``)
 })

@@ -1,7 +1,4 @@
-/**
- * Finds fields of a Pod's spec that a lab cannot honour, because containers are processes on a node. Some fields make
- * the kubelet refuse the Pod; others are reported as having no effect.
- */
+/** Finds fields of a Pod's spec that make the kubelet refuse the Pod, because containers are processes on a node. */
 import type { KubeContainer, KubePod, KubeVolume } from '../../kube/index.ts'
 import type { ImageTable } from '../runtime/images.ts'
 
@@ -71,63 +68,6 @@ function volumeRefusal(volume: KubeVolume): string | null {
     if (!PROJECTIONS.has(projection)) return `a projection of ${projection}`
   }
   return null
-}
-
-/**
- * Returns the fields that are set but have no effect, because processes share the node's user and files. Each field is
- * listed once, in a fixed order.
- */
-export function unenforced(pod: KubePod): string[] {
-  const { spec } = pod
-  const all = containersOf(pod)
-  const some = (holds: (container: KubeContainer) => boolean) => all.some(holds)
-  const fields: readonly (readonly [string, boolean])[] = [
-    ['resources.limits', some(({ resources }) => resources?.limits !== undefined)],
-    [
-      'runAsUser',
-      spec?.securityContext?.runAsUser !== undefined ||
-        some(({ securityContext }) => securityContext?.runAsUser !== undefined),
-    ],
-    [
-      'runAsNonRoot',
-      spec?.securityContext?.runAsNonRoot === true ||
-        some(({ securityContext }) => securityContext?.runAsNonRoot === true),
-    ],
-    [
-      'runAsGroup',
-      spec?.securityContext?.runAsGroup !== undefined ||
-        some(({ securityContext }) => securityContext?.runAsGroup !== undefined),
-    ],
-    ['fsGroup', spec?.securityContext?.fsGroup !== undefined],
-    ['supplementalGroups', (spec?.securityContext?.supplementalGroups?.length ?? 0) > 0],
-    [
-      'readOnlyRootFilesystem',
-      some(({ securityContext }) => securityContext?.readOnlyRootFilesystem === true),
-    ],
-    [
-      'capabilities',
-      some(({ securityContext }) =>
-        [securityContext?.capabilities?.add, securityContext?.capabilities?.drop].some(
-          (each) => (each?.length ?? 0) > 0,
-        ),
-      ),
-    ],
-    ...PROFILES.map(
-      (kind) => [kind, some((each) => profileType(pod, each, kind) === 'RuntimeDefault')] as const,
-    ),
-    ['hostUsers', spec?.hostUsers === false],
-    [
-      'emptyDir.sizeLimit',
-      spec?.volumes?.some(({ emptyDir }) => emptyDir?.sizeLimit !== undefined) === true,
-    ],
-    [
-      'emptyDir.medium',
-      spec?.volumes?.some(({ emptyDir }) => (emptyDir?.medium ?? '') !== '') === true,
-    ],
-    ['shareProcessNamespace', spec?.shareProcessNamespace === true],
-    ['sysctls', (spec?.securityContext?.sysctls?.length ?? 0) > 0],
-  ]
-  return fields.filter(([, isSet]) => isSet).map(([name]) => name)
 }
 
 function containersOf({ spec }: KubePod): readonly KubeContainer[] {
