@@ -57,6 +57,7 @@ test('a client is present until it leaves, and the pool does not count as a clie
   const presence = createPresence(() => now)
   const leave = presence.attach('page')
   presence.attach('pool')
+  presence.attach('relay')
   now = 60_000
   expect(presence).toMatchObject({ attached: 1, awayMs: 0 })
   leave()

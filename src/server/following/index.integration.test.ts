@@ -3,10 +3,9 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { pino } from 'pino'
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { createPresence } from '../../agent/presence.ts'
 import { openRunArchive } from '../../engines/run-archive.ts'
 import { bestScores } from '../../recording/archives.ts'
-import { agentClient, type ClientName } from '../../wire/agent-client.ts'
+import { agentClient } from '../../wire/agent-client.ts'
 import type { RunSummary } from '../../wire/lab.ts'
 import type { OutboxState } from '../../wire/outbox-api.ts'
 import type { Progress } from '../../wire/server-api.ts'
@@ -103,10 +102,8 @@ test('a lab that starts later is followed, and the server is not one of its user
   const lab = await machine.startLab('mine')
   earn(lab, 1)
   await vi.waitFor(async () => expect(await server.labsOf()).toMatchObject([{ score: 1 }]), PATIENT)
-  const onUse = vi.fn()
-  const presence = createPresence(undefined, onUse)
-  for (const client of lab.clients) presence.attach(client as ClientName)
-  expect([lab.clients.length, presence.attached, onUse.mock.calls]).toEqual([1, 0, []])
+  // src/agent/idle.test.ts shows that this client does not count.
+  expect(lab.clients).toEqual(['relay'])
 })
 
 test('a lab that was reset and ended while the server was down counts once, with its time', async () => {
