@@ -55,6 +55,7 @@ export class Epoch implements AsyncDisposable {
   readonly signal = this.#over.signal
   readonly #lab: EpochsLab
   readonly #shared: Shared
+  readonly #setup = { fromMs: Infinity, toMs: Infinity }
   /** The cluster, which may still be booting. It must be disposed of before the next epoch boots. */
   #booting: Promise<BootedCluster> | undefined
 
@@ -84,7 +85,9 @@ export class Epoch implements AsyncDisposable {
       const { addons = [], topology } = spec
       const stage = (name: string) => status.reach(name)
       await completeBoot({ booted, addons, labFolder: folder, signal, stage }, topology)
+      this.#setup.fromMs = Date.now()
       await spec.setup(this.#actions(booted, 'setup'))
+      this.#setup.toMs = Date.now()
       signal.throwIfAborted()
       status.to('ready')
       this.#direct(booted)
@@ -124,7 +127,9 @@ export class Epoch implements AsyncDisposable {
       writes: spec.recorder?.writes ?? 'on',
       // kind has a network plugin, storage, kube-proxy and DNS of its own.
       alongside:
-        run.engine === 'kind' ? undefined : (api, signal) => warnOfNoEffect(api, addons, signal),
+        run.engine === 'kind'
+          ? undefined
+          : (api, signal) => warnOfNoEffect(api, { addons, setup: this.#setup }, signal),
       isExplained: (a, b) => isApart(this.#lab.map(), a, b),
     })
   }

@@ -10,6 +10,14 @@ const object = (name: string, namespace = 'default', type = 'ClusterIP'): Accept
   spec: { type },
 })
 
+const setup = {
+  fromMs: Date.parse('2026-01-01T00:00:10.500Z'),
+  toMs: Date.parse('2026-01-01T00:00:20Z'),
+}
+const createdAt = (second: number): Accepted => ({
+  metadata: { name: 'web', creationTimestamp: `2026-01-01T00:00:${second}Z` },
+})
+
 test.each<[string, Accepted, Addon[] | undefined, string[]]>([
   ['NetworkPolicy', object('deny'), ['dns'], ['NotEnforced']],
   ['Ingress', object('web'), undefined, ['NoIngressController']],
@@ -19,11 +27,13 @@ test.each<[string, Accepted, Addon[] | undefined, string[]]>([
   ['Service', object('web'), ['dns'], []],
   ['Service', object('web'), undefined, []],
   ['Service', object('web', 'shop', 'LoadBalancer'), ['dns'], ['NoLoadBalancer']],
+  ['Service', createdAt(10), ['kube-proxy'], []],
+  ['Service', createdAt(21), ['kube-proxy'], ['NoClusterDNS']],
   ['Service', object('kubernetes'), [], []],
   ['Service', object('metrics-server', 'kube-system'), ['metrics-server'], []],
 ])('a %s %j with the addons %j gets the Events %j', (name, accepted, addons, expected) => {
   const rules = KINDS.filter(({ kind }) => kind === name).flatMap((kind) =>
-    rulesFor(kind, accepted, addons && withNeeded(addons)),
+    rulesFor(kind, accepted, { addons: addons && withNeeded(addons), setup }),
   )
   expect(rules.map(({ reason }) => reason)).toEqual(expected)
 })
@@ -44,7 +54,7 @@ test('each object gets one Event, also while the first API server is down', asyn
     create: async (_path: string, event: KubeEvent) => events.push(event),
   }
   const servers = new Map(Object.entries({ down, up })) as unknown as Map<string, KubeClient>
-  warnOfNoEffect({ servers, onLost: () => () => undefined }, [], over.signal)
+  warnOfNoEffect({ servers, onLost: () => () => undefined }, { addons: [], setup }, over.signal)
   await vi.waitFor(() => expect(events.length).toBeGreaterThan(1), { timeout: 30_000 })
   expect(events).toMatchObject([
     { reason: 'NotEnforced', involvedObject: { kind: 'NetworkPolicy', name: 'old' } },

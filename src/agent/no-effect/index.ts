@@ -1,7 +1,7 @@
 /** Writes an Event about each object that the cluster accepts and the lab does not carry out. */
 import { forwardingClient, isKubeApiError, listAndWatch } from '../../kube/index.ts'
 import type { KubeClient, KubeEvent } from '../../kube/index.ts'
-import { type Accepted, type Kind, KINDS, type KnownAddons, type Rule, rulesFor } from './rules.ts'
+import { type Accepted, type Kind, KINDS, type LabFacts, type Rule, rulesFor } from './rules.ts'
 
 export interface ApiServers {
   /** A client for each API server, by the name of its node. */
@@ -11,7 +11,7 @@ export interface ApiServers {
 }
 
 /** Watches until `signal` aborts. The watches go past the load balancer, because learners count its connections. */
-export function warnOfNoEffect(api: ApiServers, addons: KnownAddons, signal: AbortSignal): void {
+export function warnOfNoEffect(api: ApiServers, lab: LabFacts, signal: AbortSignal): void {
   const [first, ...others] = api.servers
   if (!first) return
   for (const kind of KINDS) {
@@ -27,7 +27,7 @@ export function warnOfNoEffect(api: ApiServers, addons: KnownAddons, signal: Abo
         }),
       close: async () => undefined,
     })
-    const warn = warningsOf(kind, client, addons)
+    const warn = warningsOf(kind, client, lab)
     void listAndWatch<Accepted>(
       client,
       kind.path,
@@ -41,7 +41,7 @@ export function warnOfNoEffect(api: ApiServers, addons: KnownAddons, signal: Abo
   }
 }
 
-function warningsOf(kind: Kind, client: KubeClient, addons: KnownAddons) {
+function warningsOf(kind: Kind, client: KubeClient, lab: LabFacts) {
   /** Names of the Events that were written, or are about to be. */
   const written = new Set<string>()
   /** One Event at a time, so that a hundred new objects do not delay the recorder's probes. */
@@ -59,7 +59,7 @@ function warningsOf(kind: Kind, client: KubeClient, addons: KnownAddons) {
 
   return {
     see: (object: Accepted): void => {
-      for (const rule of rulesFor(kind, object, addons)) {
+      for (const rule of rulesFor(kind, object, lab)) {
         if (written.has(eventName(object, rule))) continue
         written.add(eventName(object, rule))
         turn = turn.then(() => write(object, rule))

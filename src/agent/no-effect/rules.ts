@@ -11,19 +11,24 @@ export interface Accepted {
     readonly name?: string
     readonly namespace?: string
     readonly uid?: string
+    readonly creationTimestamp?: string
     readonly resourceVersion?: string
   }
   readonly spec?: { readonly type?: string }
 }
 
-/** All addons of the lab. Undefined if the learner builds the cluster, and so decides about them. */
-export type KnownAddons = readonly Addon[] | undefined
+export interface LabFacts {
+  /** All addons of the lab. Undefined if the learner builds the cluster, and so decides about them. */
+  readonly addons: readonly Addon[] | undefined
+  /** When the lab's set-up began and ended, in ms since 1970. Each is Infinity until then. */
+  readonly setup: { readonly fromMs: number; readonly toMs: number }
+}
 
 export interface Rule {
   readonly reason: string
   readonly message: string
   /** If absent, the rule applies to every object of its kind. */
-  readonly applies?: (object: Accepted, addons: KnownAddons) => boolean
+  readonly applies?: (object: Accepted, lab: LabFacts) => boolean
 }
 
 export interface Kind {
@@ -33,7 +38,13 @@ export interface Kind {
   readonly rules: readonly Rule[]
 }
 
-const lacks = (addons: KnownAddons, addon: Addon): boolean => addons?.includes(addon) === false
+/** The Services of a lab's set-up are made to work with its addons, so nothing is missing for them. */
+function lacks({ metadata }: Accepted, { addons, setup }: LabFacts, addon: Addon): boolean {
+  // The API leaves out the fraction of the second.
+  const createdMs = Date.parse(metadata?.creationTimestamp ?? '')
+  const isOfSetup = createdMs > setup.fromMs - 1000 && createdMs <= setup.toMs
+  return addons?.includes(addon) === false && !isOfSetup
+}
 
 /** Each kind costs one watch. Classes and volumes are left out, because they do nothing until an object here uses them. */
 export const KINDS: readonly Kind[] = [
@@ -78,13 +89,13 @@ export const KINDS: readonly Kind[] = [
         reason: 'NoKubeProxy',
         message:
           "This lab has no kube-proxy and no cluster DNS, so the Service's address, node port and name do not work. Use a Pod's address or kubectl port-forward, or the lab node-loss, which has both",
-        applies: (_, addons) => lacks(addons, 'kube-proxy'),
+        applies: (service, lab) => lacks(service, lab, 'kube-proxy'),
       },
       {
         reason: 'NoClusterDNS',
         message:
           "This lab has no cluster DNS, so the Service's name does not work. Use its address, or the lab node-loss, which has DNS",
-        applies: (_, addons) => lacks(addons, 'dns') && !lacks(addons, 'kube-proxy'),
+        applies: (service, lab) => lacks(service, lab, 'dns') && !lacks(service, lab, 'kube-proxy'),
       },
       {
         reason: 'NoLoadBalancer',
@@ -97,8 +108,8 @@ export const KINDS: readonly Kind[] = [
 ]
 
 /** The rules that apply to an object. None applies to the objects of the cluster itself and of its addons. */
-export function rulesFor({ rules }: Kind, object: Accepted, addons: KnownAddons): readonly Rule[] {
+export function rulesFor({ rules }: Kind, object: Accepted, lab: LabFacts): readonly Rule[] {
   const { name, namespace } = object.metadata ?? {}
   if (isAddonNamespace(namespace) || (namespace === 'default' && name === 'kubernetes')) return []
-  return rules.filter(({ applies }) => applies?.(object, addons) ?? true)
+  return rules.filter(({ applies }) => applies?.(object, lab) ?? true)
 }
