@@ -3,6 +3,7 @@ import { DEFAULT_TIMERS } from '../cluster/facts.ts'
 import type { Cluster } from '../engines/types.ts'
 import { HalabError } from '../errors.ts'
 import type { History, LiveQuery, SetupContext } from '../grading/index.ts'
+import { withNeeded } from '../wire/addons.ts'
 import { isApart } from '../wire/map-cuts.ts'
 import type { BootedCluster } from './boot/boot.ts'
 import { booterOf, requestFor } from './boot/by-engine.ts'
@@ -15,6 +16,7 @@ import { type Direction, startDirector } from './director.ts'
 import { endpointWriter } from './endpoint-writer.ts'
 import { engineIo } from './engine-io.ts'
 import type { Lab } from './lab.ts'
+import { warnOfNoEffect } from './no-effect/index.ts'
 import type { Pace } from './pace/pace.ts'
 import { pauseCluster, type PausedCluster } from './pause-cluster.ts'
 import { type Recorder, type RecorderOptions, startRecorder } from './recorder/index.ts'
@@ -53,6 +55,7 @@ export class Epoch implements AsyncDisposable {
   readonly signal = this.#over.signal
   readonly #lab: EpochsLab
   readonly #shared: Shared
+  readonly #setup = { fromMs: Infinity, toMs: Infinity }
   /** The cluster, which may still be booting. It must be disposed of before the next epoch boots. */
   #booting: Promise<BootedCluster> | undefined
 
@@ -82,7 +85,9 @@ export class Epoch implements AsyncDisposable {
       const { addons = [], topology } = spec
       const stage = (name: string) => status.reach(name)
       await completeBoot({ booted, addons, labFolder: folder, signal, stage }, topology)
+      this.#setup.fromMs = Date.now()
       await spec.setup(this.#actions(booted, 'setup'))
+      this.#setup.toMs = Date.now()
       signal.throwIfAborted()
       status.to('ready')
       this.#direct(booted)
@@ -109,8 +114,9 @@ export class Epoch implements AsyncDisposable {
   }
 
   #startRecorder(booted: BootedCluster): Recorder {
-    const { spec, log } = this.#lab
+    const { run, spec, log } = this.#lab
     const { clock, pace, isGraded } = this.#shared
+    const addons = booted.learnerBuilds ? undefined : withNeeded(spec.addons ?? [])
     return startRecorder({
       ...{ booted, clock, pace, isGraded },
       topology: spec.topology,
@@ -119,6 +125,11 @@ export class Epoch implements AsyncDisposable {
       record: (observation) => void log.append(observation),
       noRoom: () => log.noRoom,
       writes: spec.recorder?.writes ?? 'on',
+      // kind has a network plugin, storage, kube-proxy and DNS of its own.
+      alongside:
+        run.engine === 'kind'
+          ? undefined
+          : (api, signal) => warnOfNoEffect(api, { addons, setup: this.#setup }, signal),
       isExplained: (a, b) => isApart(this.#lab.map(), a, b),
     })
   }
