@@ -10,7 +10,7 @@ const FIND_PART = [
   `To compare every node with its backup, run: for node in lb-1 lb-2 cp-1 cp-2 cp-3 w-1 w-2; do echo "== $node"; ssh $node tar -dPf ${BACKUP}; done`,
 ]
 const FIND_CULPRIT = [
-  'The program says why it cannot start. On its node, use crictl ps -a and crictl logs ID for a static Pod, and journalctl -u haproxy or journalctl -u kubelet otherwise. A kubelet also misses bootstrap-kubelet.conf, which exists only while a node joins: the cause is in the line before.',
+  'The program says why it cannot start. On its node, use crictl ps -a and crictl logs ID for a static Pod, and journalctl -u haproxy or journalctl -u kubelet otherwise. Ignore a kubelet’s error about bootstrap-kubelet.conf, which exists only while a node joins. The line above that error gives the real cause.',
   'If a static Pod has no container at all, look for its manifest: ls /etc/kubernetes/manifests',
   `On the node, tar -dPf ${BACKUP} names the damaged file. If it is missing, answer with its name. Otherwise tar -xPOf ${BACKUP} FILE | diff - FILE shows the misspelt setting: answer with that.`,
 ]
