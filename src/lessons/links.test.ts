@@ -35,3 +35,10 @@ test('every link between lessons has a target', () => {
   expect(links.length).toBeGreaterThan(0)
   expect(links.filter(({ to }) => !targets.has(to))).toEqual([])
 })
+
+test('links to the documentation of etcd name the version that the labs run', async () => {
+  const versions = await readFile(join(checkoutDir, 'toolchain/versions.json'), 'utf8')
+  const { version } = (JSON.parse(versions) as { etcd: { version: string } }).etcd
+  const linked = pages.flatMap(({ text }) => text.match(/(?<=etcd\.io\/docs\/v)[\d.]+/g) ?? [])
+  expect([...new Set(linked)]).toEqual([version.split('.', 2).join('.')])
+})
