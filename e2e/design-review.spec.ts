@@ -32,7 +32,7 @@ test('on a phone and without a lab, a review names conflicts and keeps the choic
   await choose(form, { ...EXAMPLES.payments, members: '3', zones: '2' })
   await expect(summary).toBeEmpty()
   await press(buttonOf(form, 'Review the design'))
-  await expect(summary).toContainText('found 3 problems')
+  await expect(summary).toContainText('found 2 problems')
   const conflict = form.getByRole('listitem').filter({ hasText: 'Conflict: etcd members + Zones' })
   await expect(conflict).toContainText('With 3 members in two zones')
   await press(buttonOf(form, 'Send to the lab'))

@@ -40,7 +40,7 @@ test('a verdict has the code of the first problem, and names each with its lesso
   )
   expect(code).toBe('two-zones')
   expect(message).toMatch(
-    /^The design does not suit .* 3 problems\. \(1\) Conflict: .* Lesson: etcd\/two-is-worse-than-one\. \(2\) Unmet need: .* \(3\) .* Lesson: etcd\/quorum\.$/,
+    /^The design does not suit .* 2 problems\. \(1\) Conflict: .* Lesson: etcd\/two-is-worse-than-one\. \(2\) Unmet need: .* Lesson: etcd\/quorum\.$/,
   )
   expect(evidence).toHaveLength(1)
 })

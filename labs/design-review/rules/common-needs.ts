@@ -1,5 +1,5 @@
 /** What every company needs from a cluster in production. */
-import { type Requirement, ifSelfManaged } from './finding.ts'
+import { ON_CERTIFICATES, type Requirement, ifSelfManaged } from './finding.ts'
 import { layoutOf } from './layout.ts'
 
 const survivesMachineLoss: Requirement = {
@@ -56,8 +56,7 @@ const alerts: Requirement = {
   check({ monitoring }) {
     const reason = NO_ALERT[monitoring]
     if (reason === undefined) return null
-    const lesson = 'start/why-high-availability'
-    return { code: 'no-alert', reason, choices: ['monitoring'], lesson }
+    return { code: 'no-alert', reason, choices: ['monitoring'], lesson: 'production/watch-it' }
   },
 }
 
@@ -73,8 +72,7 @@ const certificatesRenewed: Requirement = {
   check: ifSelfManaged(({ certificates }) => {
     const reason = NOT_RENEWED[certificates]
     if (reason === undefined) return null
-    const lesson = 'api-server/repair'
-    return { code: 'certificates-expire', reason, choices: ['certificates'], lesson }
+    return { code: 'certificates-expire', reason, choices: ['certificates'], ...ON_CERTIFICATES }
   }),
 }
 

@@ -32,6 +32,7 @@ const twoZones = ifSelfManaged((design) => {
     code: 'two-zones',
     reason: `With ${members} members in two zones, one zone has ${inLargestZone} of them. If that zone fails, etcd is left with ${members - inLargestZone}, but it needs ${majority} to accept writes.`,
     choices: ['members', 'zones'],
+    mistake: 'zones',
     lesson: 'etcd/two-is-worse-than-one',
   }
 })
@@ -43,6 +44,7 @@ const oneMemberForAll = ifSelfManaged((design) => {
     code: 'one-member-for-all',
     reason: `${controlPlaneNodes} API servers depend on one etcd member. If it fails, none of them can work.`,
     choices: ['members', 'topology'],
+    mistake: 'members',
     lesson: 'etcd/external',
   }
 })
@@ -54,6 +56,7 @@ const noBalancer = ifSelfManaged((design) => {
     code: 'no-balancer',
     reason: `There are ${controlPlaneNodes} API servers, but a kubeconfig names only one address. Without a balancer, clients do not switch to another server when theirs fails.`,
     choices: ['members', 'balancer'],
+    mistake: 'balancer',
     lesson: 'api-server/active-active',
   }
 })
@@ -65,6 +68,7 @@ const singleBalancer = ifSelfManaged((design) => {
     code: 'single-balancer',
     reason: `All ${controlPlaneNodes} API servers are behind one balancer. If it fails, they keep running, but users and workers cannot reach them.`,
     choices: ['members', 'balancer'],
+    mistake: 'balancer',
     lesson: 'api-server/balancer-pair',
   }
 })
@@ -76,6 +80,7 @@ const balancersDrift = ifSelfManaged(({ balancer, setup }) => {
     reason:
       'Two balancers that are configured from memory soon differ. The standby gets no traffic, so you find its mistake only when it takes over.',
     choices: ['balancer', 'setup'],
+    mistake: 'setup',
     lesson: 'api-server/balancer-pair',
   }
 })
@@ -88,6 +93,7 @@ const timersTooShort = ifSelfManaged(({ timers, workloads }) => {
     code: 'timers-too-short',
     reason: `A leader exits if it cannot renew its Lease within 2 s. An election in etcd or a slow disk can take longer, so healthy leaders would exit.${worse}`,
     choices: isShared ? ['timers', 'workloads'] : ['timers'],
+    mistake: 'timers',
     lesson: 'leader-election/broken-election',
   }
 })
@@ -102,6 +108,7 @@ const unlimitedWorkloads = ifSelfManaged(({ workloads, topology }) => {
     code: 'unlimited-workloads',
     reason: `A Pod without limits can take ${taken}. The replicas of one Deployment can do that on all control plane nodes at once.`,
     choices: ['topology', 'workloads'],
+    mistake: 'workloads',
     lesson: 'nodes/losing-a-worker',
   }
 })
@@ -113,6 +120,7 @@ const podsBehindFirewall = ifSelfManaged((design) => {
     reason:
       'The firewall must let the control plane nodes reach etcd, and your Pods run on these nodes. Without client certificates, such a Pod may be able to read every Secret.',
     choices: ['etcd-access', 'workloads'],
+    mistake: 'etcd-access',
     lesson: 'etcd/quorum',
   }
 })
@@ -124,7 +132,8 @@ const failureHidden = ifSelfManaged((design) => {
     reason:
       'From outside, a cluster that has lost one member looks healthy. Without the metrics of each part, the first alert comes when the majority is lost.',
     choices: ['members', 'monitoring'],
-    lesson: 'etcd/replace-a-member',
+    mistake: 'monitoring',
+    lesson: 'production/watch-it',
   }
 })
 

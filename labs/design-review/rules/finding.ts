@@ -3,10 +3,8 @@ import { type ChoiceId, type Design, type SelfManaged, isSelfManaged } from './c
 
 /** The lessons to which a review refers, by their path in the course. */
 export const LESSONS = [
-  'start/why-high-availability',
   'api-server/active-active',
   'api-server/balancer-pair',
-  'api-server/repair',
   'leader-election/failover-measured',
   'leader-election/broken-election',
   'etcd/quorum',
@@ -17,6 +15,9 @@ export const LESSONS = [
   'etcd/backup-and-restore',
   'nodes/losing-a-worker',
   'nodes/spread',
+  'production/certificates-expire',
+  'production/upgrades-and-certificates',
+  'production/watch-it',
   'production/design-review',
 ] as const
 export type Lesson = (typeof LESSONS)[number]
@@ -62,7 +63,7 @@ export interface Remark {
   readonly section?: string
 }
 
-/** The review's own lesson explains two subjects that no other lesson has. */
+/** The review's own lesson explains three subjects that no other lesson has. */
 export const ON_CODE = {
   lesson: 'production/design-review',
   section: 'infrastructure-as-code',
@@ -71,10 +72,21 @@ export const ON_PROVIDERS = {
   lesson: 'production/design-review',
   section: 'with-a-provider',
 } as const
+export const ON_KEYS = {
+  lesson: 'production/design-review',
+  section: 'the-recommended-design',
+} as const
+
+export const ON_CERTIFICATES = {
+  lesson: 'production/upgrades-and-certificates',
+  section: 'certificates-expire',
+} as const
 
 /** A reason to refuse a design. */
 export interface Problem extends Remark {
   readonly code: ProblemCode
+  /** If several choices cause the problem: the one that must change. Absent if any of them could. */
+  readonly mistake?: ChoiceId
 }
 
 export interface Finding extends Problem {

@@ -1,5 +1,5 @@
 /** What a company has to build and run a cluster with. */
-import { type Requirement, ifSelfManaged } from './finding.ts'
+import { ON_CERTIFICATES, type Requirement, ifSelfManaged } from './finding.ts'
 import { layoutOf } from './layout.ts'
 
 export const noOperators: Requirement = {
@@ -95,7 +95,7 @@ export function upgrades(months: number, words: string): Requirement {
         code: 'certificates-expire',
         reason: `Upgrades are up to ${months} months apart, but the certificates of kubeadm expire after ${CERTIFICATE_MONTHS}.`,
         choices: ['certificates'],
-        lesson: 'api-server/repair',
+        ...ON_CERTIFICATES,
       }
     }),
   }

@@ -1,6 +1,7 @@
 /** Needs that only some companies have. */
+import { counted } from '../../../src/words.ts'
 import { isSelfManaged } from './choices.ts'
-import { ON_CODE, ON_PROVIDERS, type Requirement, ifSelfManaged } from './finding.ts'
+import { ON_CODE, ON_KEYS, ON_PROVIDERS, type Requirement, ifSelfManaged } from './finding.ts'
 import { layoutOf } from './layout.ts'
 
 /** A need that a provider's control plane cannot meet. */
@@ -42,6 +43,8 @@ export const survivesZoneLoss: Requirement = {
       reason:
         'The cluster must survive the loss of any zone, but etcd has no majority without its largest one.',
       choices: ['members', 'zones'],
+      // No number of members survives the loss of either of two zones.
+      mistake: design.zones === '2' ? 'zones' : 'members',
       lesson: 'etcd/quorum',
     }
   },
@@ -54,7 +57,7 @@ export const reserveInMaintenance: Requirement = {
     if (spare >= 2) return null
     return {
       code: 'no-reserve',
-      reason: `The API must survive a failure during maintenance. That takes away two members, and etcd needs ${majority} of ${members}.`,
+      reason: `The API must survive a failure during maintenance. With two machines down, etcd is left with ${Math.max(0, members - 2)} of ${counted(members, 'member')}, but it needs ${majority}.`,
       choices: ['members'],
       lesson: 'etcd/quorum',
     }
@@ -130,7 +133,7 @@ export const isolatedControlPlane: Requirement = {
         reason:
           'Applications must not share a machine with the cluster’s keys, and these keys are on every control plane node.',
         choices: ['workloads'],
-        lesson: 'nodes/losing-a-worker',
+        ...ON_KEYS,
       }
     if (design['etcd-access'] === 'firewall' || design['etcd-access'] === 'both') return null
     return {

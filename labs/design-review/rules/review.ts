@@ -1,6 +1,6 @@
 /** Reviews a design for a company. */
 import { counted } from '../../../src/words.ts'
-import type { Design } from './choices.ts'
+import type { ChoiceId, Design } from './choices.ts'
 import { COMMON_NEEDS } from './common-needs.ts'
 import type { Company } from './companies.ts'
 import { CONFLICTS } from './conflicts.ts'
@@ -23,12 +23,24 @@ export const KIND_NAMES: Readonly<Record<Finding['kind'], string>> = {
 export function review(design: Design, company: Company): Review {
   const found = (kind: Finding['kind'], rules: readonly Rule[]): Finding[] =>
     rules.flatMap((rule) => rule(design) ?? []).map((problem) => ({ ...problem, kind }))
-  const findings = [
+  const findings = oneForEachMistake([
     ...found('conflict', CONFLICTS),
     ...found('means', rulesOf(company.means)),
     ...found('need', rulesOf([...company.needs, ...COMMON_NEEDS])),
-  ]
+  ])
   return { findings, risks: findings.length === 0 ? risksOf(design) : [] }
+}
+
+/** One wrong choice often breaks several rules. Its first finding then gets the reasons of the later ones, too. */
+function oneForEachMistake(findings: readonly Finding[]): readonly Finding[] {
+  const joined = new Map<ChoiceId | Finding, Finding>()
+  for (const finding of findings) {
+    const { mistake, choices, reason } = finding
+    const key = mistake ?? (choices.length === 1 ? choices[0] : undefined) ?? finding
+    const first = joined.get(key)
+    joined.set(key, first ? { ...first, reason: `${first.reason} ${reason}` } : finding)
+  }
+  return [...joined.values()]
 }
 
 const rulesOf = (requirements: readonly Requirement[]): readonly Rule[] =>

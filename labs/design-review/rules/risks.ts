@@ -1,6 +1,7 @@
 /** Risks that remain in a design that passes. A review names them, so that the company knows what it accepts. */
-import { CHOICE_IDS, type Design, type Draft } from './choices.ts'
-import { ON_CODE, type Remark } from './finding.ts'
+import { CHOICE_IDS, type Design, type Draft, type SelfManaged, isSelfManaged } from './choices.ts'
+import { ON_CODE, ON_KEYS, type Remark } from './finding.ts'
+import { layoutOf } from './layout.ts'
 
 /** A design has the risk if it has all values in `of`. */
 const RISKS: readonly (Omit<Remark, 'choices'> & { readonly of: Draft })[] = [
@@ -20,29 +21,12 @@ const RISKS: readonly (Omit<Remark, 'choices'> & { readonly of: Draft })[] = [
     of: { 'control-plane': 'provider', monitoring: 'outside' },
     reason:
       'Checks from outside show an outage, but not what leads to it, such as a lost worker or Pods that stay Pending.',
-    lesson: 'nodes/losing-a-worker',
+    lesson: 'production/watch-it',
   },
   {
     of: { zones: '1' },
     reason: 'If the zone is lost, you must build a new cluster and restore the backup.',
     lesson: 'etcd/backup-and-restore',
-  },
-  {
-    of: { members: '3' },
-    reason: 'While one of three members is down for maintenance, another failure stops the API.',
-    lesson: 'etcd/quorum',
-  },
-  {
-    of: { members: '5', zones: '3' },
-    reason:
-      'Two of the zones have two members each. The loss of one of them can stop the API if a member elsewhere is down for maintenance.',
-    lesson: 'etcd/quorum',
-  },
-  {
-    of: { members: '7' },
-    reason:
-      'With seven members, each write waits for four disks. Five members would meet the same needs with fewer machines.',
-    lesson: 'etcd/quorum',
   },
   {
     of: { topology: 'external' },
@@ -70,7 +54,7 @@ const RISKS: readonly (Omit<Remark, 'choices'> & { readonly of: Draft })[] = [
     of: { certificates: 'upgrades' },
     reason:
       'If upgrades are postponed for a year, the certificates expire. Alert on their expiry date.',
-    lesson: 'api-server/repair',
+    lesson: 'production/certificates-expire',
   },
   {
     of: { 'etcd-access': 'tls' },
@@ -82,13 +66,44 @@ const RISKS: readonly (Omit<Remark, 'choices'> & { readonly of: Draft })[] = [
     of: { workloads: 'limited' },
     reason:
       'A Pod that escapes from its container on a control plane node can read the cluster’s keys. Run only software that you trust.',
-    lesson: 'nodes/losing-a-worker',
+    ...ON_KEYS,
   },
 ]
 
+/** More members than this meet no further need of any company. */
+const ENOUGH_MEMBERS = 5
+
+/** The risks that follow from the numbers of members and zones. */
+function quorumRisks(design: SelfManaged): readonly Remark[] {
+  const { members, majority, spare, inLargestZone } = layoutOf(design)
+  const lesson = 'etcd/quorum'
+  const risks: Remark[] = []
+  if (spare === 1)
+    risks.push({
+      reason: `While one of ${members} members is down for maintenance, another failure stops the API.`,
+      choices: ['members'],
+      lesson,
+    })
+  // etcd survives the loss of its largest zone, but has no member to spare then.
+  if (inLargestZone === spare)
+    risks.push({
+      reason: `A zone has up to ${inLargestZone} of the ${members} members. If such a zone is lost while a member elsewhere is down for maintenance, the API stops: etcd is left with ${members - inLargestZone - 1}, but it needs ${majority}.`,
+      choices: ['members', 'zones'],
+      lesson,
+    })
+  if (members > ENOUGH_MEMBERS)
+    risks.push({
+      reason: `With ${members} members, each write waits for ${majority} disks. ${ENOUGH_MEMBERS} members would meet the same needs with fewer machines.`,
+      choices: ['members'],
+      lesson,
+    })
+  return risks
+}
+
 export function risksOf(design: Design): readonly Remark[] {
-  return RISKS.flatMap(({ of, ...remark }) => {
+  const ofValues = RISKS.flatMap(({ of, ...remark }) => {
     const choices = CHOICE_IDS.filter((id) => id in of)
     return choices.every((id) => design[id] === of[id]) ? [{ ...remark, choices }] : []
   })
+  return isSelfManaged(design) ? [...quorumRisks(design), ...ofValues] : ofValues
 }
