@@ -4,6 +4,7 @@
  */
 import type { BrowserContext, Route, WebSocketRoute } from '@playwright/test'
 import type { AgentEvent, TerminalSummary } from '../../src/wire/agent-api.ts'
+import { firstLineOf } from '../../src/wire/evidence-query.ts'
 import type { LabState } from '../../src/wire/evidence.ts'
 import type { RunSummary } from '../../src/wire/lab.ts'
 import type { Results } from '../../src/wire/results.ts'
@@ -90,16 +91,20 @@ export class FakeAgent {
     const request = route.request()
     const { pathname, searchParams } = new URL(request.url())
     const path = pathname.split('/').slice(4).join('/')
-    if (path === 'evidence') {
-      const known = searchParams.get('from') !== '1'
-      return route.fulfill({ body: known ? '' : this.#answers.evidence })
-    }
+    if (path === 'evidence') return route.fulfill({ body: this.#evidence(searchParams) })
     const body = request.postData() ?? '{}'
     if (request.method() === 'POST') this.asked.push(body === '{}' ? path : `${path} ${body}`)
     const { refuse } = this.#answers
     if (refuse && path.endsWith('/answer'))
       return route.fulfill({ status: 409, json: { error: refuse } })
     return route.fulfill({ json: this.#act(path, request.method(), JSON.parse(body) as object) })
+  }
+
+  /** Only the timeline gets lines. It asks for all kinds. */
+  #evidence(query: URLSearchParams): string {
+    if (query.has('kind')) return ''
+    const lines = this.#answers.evidence.match(/.+\n/g) ?? []
+    return lines.slice(firstLineOf(query, lines.length) - 1).join('')
   }
 
   #act(path: string, method: string, body: { node?: string }): object {

@@ -92,6 +92,8 @@ test('runs: requests reach the agent with a checked body, and faults are sent as
   expect((await get('/api/runs/tour-abcd/evidence?kind=lab&from=1')).text).toBe(
     '{"n":1,"kind":"lab"}\n{"n":2,"kind":"lab"}\n',
   )
+  expect((await get('/api/runs/tour-abcd/evidence?last=1')).text).toBe('{"n":2,"kind":"lab"}\n')
+  expect((await get('/api/runs/tour-abcd/evidence?last=0')).status).toBe(400)
   fixture.agent.asked.length = 0
   const fault = { fault: 'kill', target: 'cp-1/kube-scheduler', by: 'instructor' }
   expect((await post('/api/runs/tour-abcd/faults', fault)).status).toBe(200)

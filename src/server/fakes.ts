@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import { pino } from 'pino'
 import { WebSocket, WebSocketServer } from 'ws'
 import { HalabError } from '../errors.ts'
+import { firstLineOf } from '../wire/evidence-query.ts'
 import { agentClient } from '../wire/agent-client.ts'
 import type { RunSummary } from '../wire/lab.ts'
 import type { Results, TaskResult } from '../wire/results.ts'
@@ -87,7 +88,8 @@ async function startFakeAgent(socketPath: string): Promise<FakeAgent> {
       const answer = answers[key]
       const error = { code: 'wrong-state', message: 'not now', hint: 'wait' }
       if (incoming.url?.startsWith('/v1/evidence')) {
-        response.end('{"n":1,"kind":"lab"}\n{"n":2,"kind":"lab"}\n')
+        const first = firstLineOf(new URL(incoming.url, 'http://agent').searchParams, 2)
+        response.end(['{"n":1,"kind":"lab"}\n', '{"n":2,"kind":"lab"}\n'].slice(first - 1).join(''))
       } else if (answer) response.end(JSON.stringify(answer()))
       else response.writeHead(409).end(JSON.stringify({ error }))
     })

@@ -45,6 +45,8 @@ export const EVIDENCE_QUERY = z.strictObject({
     .regex(/^[a-z]{2,20}$/)
     .optional(),
   from: z.coerce.number().int().min(1).optional(),
+  /** Of the lines that exist already, only this many of the newest are sent. */
+  last: z.coerce.number().int().min(1).optional(),
   /** If set, new lines are sent as they are written, until the page is closed or the lab ends. */
   follow: z.literal('true').optional(),
 })

@@ -26,6 +26,8 @@ export interface EvidenceOptions {
   readonly kind?: EvidenceKind
   /** Number of the first line to return. */
   readonly from?: number
+  /** Of the lines that exist already, returns only this many of the newest. */
+  readonly last?: number
   readonly signal?: AbortSignal
 }
 
@@ -86,11 +88,12 @@ function clientFor(target: Target, client: ClientName): AgentClient {
     get: (path, signal) => call('GET', path, undefined, signal),
     post: (path, body, signal) => call('POST', path, body ?? {}, signal),
     async *evidence(options = {}) {
-      const { follow, kind, from, signal } = options
+      const { follow, kind, from, last, signal } = options
       const query = new URLSearchParams()
       if (follow) query.set('follow', '1')
       if (kind) query.set('kind', kind)
       if (from) query.set('from', String(from))
+      if (last) query.set('last', String(last))
       const path = `/v1/evidence?${query}`
       const response = await send(target, 'GET', path, headers, undefined, signal)
       if (response.statusCode !== 200) {

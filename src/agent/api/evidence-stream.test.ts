@@ -18,6 +18,7 @@ test('a slow reader gets a history of many megabytes completely and in order', a
   const folder = await mkdtemp(join(tmpdir(), 'hl-evidence-'))
   const told: ((line: Evidence) => void)[] = []
   const log = {
+    last: LINES,
     async *read() {
       for (let n = 1; n <= LINES; n += 1) yield line(n)
     },
@@ -53,6 +54,7 @@ test('a reader that already follows gets no line that is written while the lab i
   let tell: (line: Evidence) => void = () => undefined
   let covered = false
   const log = {
+    last: 1,
     async *read() {
       yield line(1)
     },
@@ -77,6 +79,34 @@ test('a reader that already follows gets no line that is written while the lab i
       tell(line(3))
     }
     expect(seen).toEqual([1, 3])
+  } finally {
+    server.closeAllConnections()
+    server.close()
+    await rm(folder, { recursive: true })
+  }
+})
+
+test('`last` returns the newest lines, and does not read the older ones', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'hl-evidence-'))
+  const begun: number[] = []
+  const log = {
+    last: LINES,
+    async *read(from = 1) {
+      begun.push(from)
+      for (let n = from; n <= LINES; n += 1) yield line(n)
+    },
+    follow: () => () => undefined,
+  }
+  const server = createServer((request, response) => {
+    void streamEvidence(log, new URL(request.url ?? '/', 'http://agent').searchParams, response)
+  })
+  const path = join(folder, 'agent.sock')
+  await new Promise<void>((resolve) => server.listen(path, resolve))
+  try {
+    const seen: number[] = []
+    for await (const { n } of agentClient(path).evidence({ last: 2 })) seen.push(n)
+    expect(seen).toEqual([LINES - 1, LINES])
+    expect(begun).toEqual([LINES - 1])
   } finally {
     server.closeAllConnections()
     server.close()

@@ -1,6 +1,7 @@
 /** The evidence log as JSON lines: the existing lines, and with `follow` also each new one. */
 import { once } from 'node:events'
 import type { ServerResponse } from 'node:http'
+import { firstLineOf } from '../../wire/evidence-query.ts'
 import type { Evidence } from '../../wire/evidence.ts'
 import type { EvidenceLog } from '../evidence-log.ts'
 
@@ -11,13 +12,13 @@ const MAX_LAG_BYTES = 8 << 20
 
 /** Lines that are written while `isCovered` returns true are left out. */
 export async function streamEvidence(
-  log: Pick<EvidenceLog, 'read' | 'follow'>,
+  log: Pick<EvidenceLog, 'read' | 'follow' | 'last'>,
   query: URLSearchParams,
   response: ServerResponse,
   isCovered: () => boolean = () => false,
 ): Promise<void> {
   const kind = query.get('kind')
-  const from = Math.max(1, Number(query.get('from') ?? 1) || 1)
+  const from = firstLineOf(query, log.last)
   const wanted = (line: Evidence) => line.n >= from && (kind === null || line.kind === kind)
   const textOf = (line: Evidence) => JSON.stringify(line) + '\n'
   response.setHeader('content-type', 'application/x-ndjson')

@@ -39,7 +39,7 @@ export function runRoutes(app: FastifyInstance, context: ServerContext): void {
     )
 
   app.get('/api/runs/:name/evidence', ALLOW['lab-viewer'], async (request, reply) => {
-    const { kind, from, follow } = check(EVIDENCE_QUERY, request.query, 'query')
+    const { kind, from, last, follow } = check(EVIDENCE_QUERY, request.query, 'query')
     const { person, session, labOwner } = visitorOf(request)
     // Before anything is awaited: the learner may end the watching in the meantime.
     const over = sockets.follow(reply.raw, { session: session.id, person: person.id, labOwner })
@@ -47,6 +47,7 @@ export function runRoutes(app: FastifyInstance, context: ServerContext): void {
     const lines = agent.evidence({
       ...(kind !== undefined && { kind: kind as EvidenceKind }),
       ...(from !== undefined && { from }),
+      ...(last !== undefined && { last }),
       ...(follow !== undefined && { follow: true }),
       signal: over,
     })

@@ -2,9 +2,9 @@
 import { type LabState, labNow, labState, subscribe } from '../lab-state/store.ts'
 import { setText } from '../elements/dom.ts'
 import type { Evidence } from '../../wire/evidence.ts'
-import { followEvidence } from './evidence-feed.ts'
+import { type EvidenceReader, followEvidence } from './evidence-feed.ts'
 import { SHOW_EVIDENCE, type ShowEvidence } from './show-evidence.ts'
-import { TimelinePanel } from './timeline-panel.ts'
+import { type Shown, TimelinePanel } from './timeline-panel.ts'
 import { Timeline } from './timeline.ts'
 
 /**
@@ -14,7 +14,9 @@ const BEAT_MS = 250
 
 class LabTimeline extends TimelinePanel {
   #feed: AbortController | undefined
-  protected override shown = { name: '', timeline: new Timeline(), lines: [] as Evidence[] }
+  /** The evidence that the reader asked for while the timeline was loading. */
+  #wanted: ShowEvidence | undefined
+  protected override shown: Shown = { name: '', timeline: new Timeline(), lines: [] }
 
   protected override get now() {
     return this.shown.timeline.seen
@@ -23,7 +25,7 @@ class LabTimeline extends TimelinePanel {
   protected override begin(signal: AbortSignal) {
     document.addEventListener(
       SHOW_EVIDENCE,
-      (event) => this.showEvidence((event as CustomEvent<ShowEvidence>).detail),
+      (event) => this.#showWhenLoaded((event as CustomEvent<ShowEvidence>).detail),
       { signal },
     )
     const beat = setInterval(() => this.#beat(), BEAT_MS)
@@ -43,7 +45,7 @@ class LabTimeline extends TimelinePanel {
     const { results, labs, run } = labState()
     const result = results?.tasks.find(({ id }) => id === task)
     const title = labs.find(({ id }) => id === run?.lab)?.tasks.find(({ id }) => id === task)?.title
-    if (result) this.showEvidence({ task, title: title ?? task, lines: result.evidence })
+    if (result) this.#showWhenLoaded({ task, title: title ?? task, lines: result.evidence })
   }
 
   #onState({ run, news }: LabState) {
@@ -56,18 +58,36 @@ class LabTimeline extends TimelinePanel {
     this.#feed = new AbortController()
     const { labs, run } = labState()
     const tasks = labs.find(({ id }) => id === run?.lab)?.tasks ?? []
-    const timeline = new Timeline(new Map(tasks.map(({ id, title }) => [id, title])))
-    const lines: Evidence[] = []
-    this.shown = { name, timeline, lines }
+    const titles = new Map(tasks.map(({ id, title }) => [id, title]))
+    const whole = { name, timeline: new Timeline(titles), lines: [] as Evidence[] }
+    this.shown = whole
+    this.#wanted = undefined
     this.closeEvidence()
-    void followEvidence(
-      name,
-      (arrived) => {
-        for (const line of arrived) timeline.append(line)
-        lines.push(...arrived)
+    this.setLoading('loading')
+    const reader: EvidenceReader = {
+      take(lines) {
+        for (const line of lines) whole.timeline.append(line)
+        whole.lines.push(...lines)
       },
-      this.#feed.signal,
-    )
+      // Lanes whose source reports only changes, such as that of the Nodes, may be missing in the preview.
+      preview: (lines) => {
+        const timeline = new Timeline(titles)
+        for (const line of lines) timeline.append(line)
+        this.shown = { name, timeline, lines }
+        this.setLoading('loading')
+      },
+      caughtUp: () => {
+        this.shown = whole
+        this.setLoading('loaded')
+        if (this.#wanted) this.#showWhenLoaded(this.#wanted)
+      },
+    }
+    void followEvidence(name, reader, this.#feed.signal)
+  }
+
+  #showWhenLoaded(evidence: ShowEvidence) {
+    this.#wanted = this.isLoading ? evidence : undefined
+    if (!this.isLoading) this.showEvidence(evidence)
   }
 
   /**

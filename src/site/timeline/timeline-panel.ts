@@ -60,6 +60,7 @@ export abstract class TimelinePanel extends HTMLElement {
   readonly #words = el('p', { class: 'timeline-words', 'aria-hidden': 'true' })
   /** The latest event, in words. */
   protected readonly news = el('p', { class: 'news', role: 'status' })
+  readonly #loading = el('p', { class: 'timeline-loading', role: 'status' })
   readonly #evidence = evidenceList(
     (ms) => this.#goTo(ms),
     () => this.#stage.focus(),
@@ -109,6 +110,7 @@ export abstract class TimelinePanel extends HTMLElement {
       el(
         'div',
         { class: 'timeline-bar' },
+        this.#loading,
         this.news,
         this.#words,
         el(
@@ -245,6 +247,19 @@ export abstract class TimelinePanel extends HTMLElement {
     this.#follow = follow
     setAttributes(this.#buttons.follow, { 'aria-pressed': String(follow) })
     if (follow) this.redraw()
+  }
+
+  protected get isLoading(): boolean {
+    return this.#stage.ariaBusy === 'true'
+  }
+
+  /** While earlier evidence is loading, the timeline says so. It cannot be saved then, because it is incomplete. */
+  protected setLoading(state: 'loading' | 'loaded') {
+    const isLoading = state === 'loading'
+    setText(this.#loading, isLoading ? 'Loading the timeline…' : '')
+    setAttributes(this.#stage, { 'aria-busy': String(isLoading) })
+    setAttributes(this.#buttons.save, { disabled: isLoading })
+    this.redraw()
   }
 
   #setMeasuring(on: boolean) {

@@ -8,6 +8,7 @@ import { createInterface } from 'node:readline'
 import { pipeline } from 'node:stream/promises'
 import { WebSocketServer } from 'ws'
 import type { AgentEvent } from '../../../wire/agent-api.ts'
+import { firstLineOf } from '../../../wire/evidence-query.ts'
 import type { Evidence } from '../../../wire/evidence.ts'
 import type { RunSummary } from '../../../wire/lab.ts'
 import { LIMITS } from '../limits.ts'
@@ -55,7 +56,7 @@ export function createStandIn(lab: StandInOptions): StandIn {
   }
 
   async function sendEvidence(query: URLSearchParams, response: ServerResponse): Promise<void> {
-    const [kind, from] = [query.get('kind'), Number(query.get('from') ?? 1)]
+    const [kind, from] = [query.get('kind'), firstLineOf(query, copy.last?.n ?? 0)]
     const follows = query.has('follow')
     async function* wanted(): AsyncIterable<string> {
       for await (const each of createInterface({ input: copy.evidence() })) {
