@@ -108,3 +108,32 @@ test('other lessons do not load the form', async ({ page, halab }) => {
   await expect(page.getByRole('button', { name: 'Start lab' })).toBeVisible()
   expect(await page.evaluate(() => !!customElements.get('design-review'))).toBe(false)
 })
+
+test('at 1440 px, all choices and the verdict are on the screen together', async ({
+  page,
+  halab,
+}) => {
+  await page.goto(await halab.link(LESSON))
+  const edge = page.getByRole('separator', { name: 'Width of the lesson' })
+  await expect(edge).toHaveAttribute('aria-valuenow', '56')
+  const form = formOf(page, 'payment service')
+  await choose(form, { ...EXAMPLES.payments, members: '3', zones: '2' })
+  const expectTogether = async () => {
+    await form.evaluate((element) => element.scrollIntoView())
+    await form.getByRole('button', { name: 'Review the design' }).click()
+    for (const part of ['.design-choices', '.design-verdict'])
+      await expect(form.locator(part)).toBeInViewport({ ratio: 0.99 })
+  }
+  await expectTogether()
+
+  // Other lessons keep their width, and a width that the reader chooses there applies here, too.
+  await form.getByRole('link').first().click()
+  await expect(edge).toHaveAttribute('aria-valuenow', '36')
+  await edge.press('ArrowRight')
+  await page.goBack()
+  await expect(form).toBeVisible()
+  await expect(edge).toHaveAttribute('aria-valuenow', '38')
+  await expectTogether()
+  await edge.dblclick()
+  await expect(edge).toHaveAttribute('aria-valuenow', '56')
+})

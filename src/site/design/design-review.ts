@@ -15,7 +15,7 @@ import {
   review,
   summaryOf,
 } from '../../../labs/design-review/rules/index.ts'
-import { setAttributes, setText } from '../elements/dom.ts'
+import { el, setAttributes, setText } from '../elements/dom.ts'
 import { readSetting, writeSetting } from '../lab-state/settings.ts'
 import { subscribe } from '../lab-state/store.ts'
 import { type LessonTitles, resultList } from './result-list.ts'
@@ -91,6 +91,7 @@ class DesignReview extends HTMLElement {
     this.#render()
     const [missing] = missingIn(this.#draft)
     if (missing) this.#select(missing).focus()
+    else this.#part('.design-verdict').scrollIntoView({ block: 'nearest' })
   }
 
   async #send(button: HTMLElement) {
@@ -112,7 +113,10 @@ class DesignReview extends HTMLElement {
         hidden: leftToProvider(draft).includes(id),
         'aria-invalid': missing.includes(id) && 'true',
       })
-    setText(this.#part('.design-text code'), designLine(draft) || 'No choice has been made yet.')
+    const words = (designLine(draft) || 'No choice has been made yet.').split(/( )/)
+    this.#part('.design-text code').replaceChildren(
+      ...words.map((word) => (word === ' ' ? word : el('span', { 'data-word': true }, word))),
+    )
     if (!this.#isReviewed) return
     if (!isComplete(draft)) {
       const labels = missing.map((id) => CHOICES[id].label)

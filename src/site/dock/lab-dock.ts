@@ -11,7 +11,11 @@ import { labState } from '../lab-state/store.ts'
 type DockView = 'open' | 'closed'
 
 /** The lesson's share of the window, in percent. */
-const LESSON_SHARE = { min: 25, max: 70, start: 36 }
+const LESSON_SHARE = { min: 25, max: 70 }
+
+/** The share that applies until the reader chooses one. It depends on the page's styles. */
+const usualShare = (): number =>
+  Number(getComputedStyle(document.documentElement).getPropertyValue('--usual-lesson-share'))
 
 export class LabDock extends HTMLElement {
   #abort: AbortController | undefined
@@ -70,7 +74,7 @@ export class LabDock extends HTMLElement {
     const remembered = readSetting('dock') === 'closed' ? 'closed' : 'open'
     const without = page.run === null ? 'none' : 'window'
     document.documentElement.dataset.dock = page.lab === null ? without : remembered
-    this.#applyShare(Number(readSetting('lesson-width')) || LESSON_SHARE.start)
+    this.#applyShare(Number(readSetting('lesson-width')) || usualShare())
     this.#view(page.run === null ? 'lesson' : 'lab')
     void enterPage(page)
   }
@@ -121,6 +125,10 @@ export class LabDock extends HTMLElement {
     draggable(edge, {
       ...LESSON_SHARE,
       axis: 'x',
+      start: () => {
+        writeSetting('lesson-width', '')
+        this.#applyShare(usualShare())
+      },
       apply: (share) => {
         writeSetting('lesson-width', String(share))
         this.#applyShare(share)
