@@ -30,6 +30,7 @@ export const MAY_IMPORT = {
     'src/grading/labs',
     'src/grading/author/index.ts',
     'src/lessons/mdx.ts',
+    'src/site/code-words.ts',
     'src/site/run-block.ts',
     'src/wire',
   ],

@@ -6,7 +6,7 @@ import { chunkGroups } from './src/site/chunks.ts'
 import { foldedBlocks } from './src/site/folded-blocks.ts'
 import { modules } from './src/site/modules.ts'
 import { runButtons } from './src/site/run-buttons.ts'
-import { wholeFlags } from './src/site/whole-flags.ts'
+import { wholeWords } from './src/site/whole-words.ts'
 
 const override = (/** @type {string} */ name) => `./src/site/overrides/${name}.astro`
 
@@ -70,7 +70,7 @@ export default defineConfig({
           items: [{ autogenerate: { directory: `content/${id}` } }],
         })),
       expressiveCode: {
-        plugins: [runButtons(), foldedBlocks(), wholeFlags()],
+        plugins: [runButtons(), foldedBlocks(), wholeWords()],
         themes: ['github-dark-default'],
         defaultProps: {
           wrap: true,

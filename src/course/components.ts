@@ -8,6 +8,7 @@ import { z } from 'zod'
 import { mistakesOf, object } from '../grading/labs/schema-mistakes.ts'
 import type { SpecMistake } from '../grading/labs/spec-mistake.ts'
 import { NEWLINE_MARK } from '../wire/newline-mark.ts'
+import { groupWords } from '../site/code-words.ts'
 import { FOLD_LABEL, type RunBlock } from '../site/run-block.ts'
 
 /** Returns the element, or the mistakes in its attributes. */
@@ -70,7 +71,11 @@ const coded = (words: string) =>
 
 /** A fenced block, with a button if it can be run. */
 export function codeBlock(code: string, block: RunBlock | null): Element {
-  const shown = h('pre.plain-code', { translate: 'no' }, h('code', code))
+  const shown = h(
+    'pre.plain-code',
+    { translate: 'no' },
+    h('code', groupWords([{ type: 'text', value: code }])),
+  )
   if (!block) return shown
   const { node, enter, commands } = block
   const button = h(

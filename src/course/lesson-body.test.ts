@@ -32,7 +32,7 @@ test('a block that is run gets a button with its node and commands', async () =>
   expect(mistakes).toEqual([])
   expect(html).toContain('data-run-target="cp-1" data-run-enter="false"')
   expect(html).toContain('data-run-code="echo &#x22;<b>&#x22;"')
-  expect(html).toContain('<code># why\necho "&#x3C;b>"</code>')
+  expect(html).toContain('<code># why\necho <span data-word="">"&#x3C;b>"</span></code>')
 })
 
 test('a block with the word fold is folded together with its button', async () => {
