@@ -188,7 +188,7 @@ function coloursOf(
 }
 
 /**
- * Returns the number of a member's colour: cp-1 is blue, cp-2 orange, cp-3 green and so on, as on the map. Workers have
+ * Returns the number of a member's colour: 1 for cp-1, 2 for cp-2 and so on, as on the map. Workers have
  * no colour of their own.
  */
 export function colourOf(member: string): number {
