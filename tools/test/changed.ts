@@ -52,12 +52,12 @@ const USES: Readonly<Record<string, RegExp>> = {
   package:
     /^(halab|package\.json)$|^src\/package\/|^src\/cli\/[\w-]+\.mjs$|^src\/engines\/app\.ts$/,
   install: /^halab$|^src\/package\/|^src\/engines\/app\.ts$/,
-  xapi: /^src\/server\/(destinations|outbox)\/|^e2e\/xapi\//,
+  xapi: /^src\/server\/(destinations|outbox|outgoing)\/|^e2e\/xapi\//,
   gradebooks: /^src\/server\/class\/gradebook\//,
   ci: /^src\/cli\/ci\/|^docs\/ci\.md$/,
   grade: /^src\/(submissions|cli\/grade)\//,
   kubeadm: /^src\/(kubelet\/cri|cluster\/kubeadm|agent\/boot\/empty)\//,
-  lti: /^src\/(server|site|cli\/commands)\/lti\/|^e2e\/lti\//,
+  lti: /^src\/(server|site|cli\/commands)\/lti\/|^src\/server\/outgoing\/|^e2e\/lti\//,
   kind: /^src\/engines\/kind\/|^e2e\/kind\//,
   pods: /^src\/(engines\/pods|deploy|image|cli\/commands\/cluster)\/|^(deploy|e2e\/pods)\//,
 }

@@ -9,6 +9,7 @@ import {
   SECRET_CHARS,
 } from '../../wire/outbox-api.ts'
 import { OUTBOX_LIMITS } from '../outbox/limits.ts'
+import { isLoopback } from '../outgoing/proxy.ts'
 
 export const NAME = z
   .string()
@@ -33,13 +34,10 @@ export const CHANGE: z.ZodType<DestinationChange> = z.strictObject({
 })
 export const RETRY = z.strictObject({ id: z.uuid().optional() })
 
-const LOOPBACK: ReadonlySet<string> = new Set(['localhost', '127.0.0.1', '[::1]'])
-
 /** Throws `bad-address` unless results can be sent to this address without being read on the way. */
 export function requireAddress(text: string): void {
   const url = URL.parse(text)
-  const isSafe =
-    url?.protocol === 'https:' || (url?.protocol === 'http:' && LOOPBACK.has(url.hostname))
+  const isSafe = url?.protocol === 'https:' || (url?.protocol === 'http:' && isLoopback(url))
   if (!url || !isSafe)
     throw new HalabError('bad-address', 'The address has to begin with https://', {
       hint: 'http:// is allowed only for a receiver on this machine.',

@@ -2,18 +2,17 @@
 import { z } from 'zod'
 import { PLATFORM_KINDS, type PlatformRequest } from '../../wire/lti-api.ts'
 import { LAB } from '../input.ts'
+import { isLoopback } from '../outgoing/proxy.ts'
 import { LTI_LIMITS } from './limits.ts'
 
 export const PLATFORM_ID = z.string().min(1).max(LTI_LIMITS.idChars)
 export const HINT = z.string().max(LTI_LIMITS.hintChars)
 
-const LOOPBACK: ReadonlySet<string> = new Set(['127.0.0.1', '[::1]', 'localhost'])
-
 /** Whether tokens may be sent to this address. Without TLS, they must not leave this machine. */
 export function isSecure(address: string): boolean {
   const url = URL.parse(address)
   if (!url || url.username !== '' || url.password !== '') return false
-  return url.protocol === 'https:' || (url.protocol === 'http:' && LOOPBACK.has(url.hostname))
+  return url.protocol === 'https:' || (url.protocol === 'http:' && isLoopback(url))
 }
 
 export const ADDRESS = z

@@ -11,7 +11,8 @@ import { CLAIM } from './names.ts'
 import { pageHtml } from './page-frame.ts'
 import { ownWindowPage, refusalPage } from './pages.ts'
 import { platformOf } from './platforms.ts'
-import { callPlatform, isPrivate, quote, readAnswer } from './requests.ts'
+import { isPrivate } from './private-addresses.ts'
+import { callPlatform, quote, readAnswer } from './requests.ts'
 import { usualClaims } from './testing/platform.ts'
 
 const RUNS = { numRuns: 300 }

@@ -1,6 +1,6 @@
 /** What an HTTP status means for an item. A sender handles the statuses that are special for its kind before this. */
 import type { HalabError } from '../../errors.ts'
-import type { Answer } from './request.ts'
+import type { Answer } from '../outgoing/index.ts'
 import type { Delivery } from './types.ts'
 
 /** Statuses below 500 that say “not now”. */

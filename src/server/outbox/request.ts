@@ -1,5 +1,6 @@
 /** One HTTP request to a destination. Redirects are not followed, and the answer has limits for its size and time. */
-import { HalabError } from '../../errors.ts'
+import { HalabError, isHalabError } from '../../errors.ts'
+import { type Answer, exchange } from '../outgoing/index.ts'
 import { OUTBOX_LIMITS } from './limits.ts'
 
 export interface Request {
@@ -12,45 +13,32 @@ export interface Request {
   readonly timeoutMs?: number
 }
 
-export interface Answer {
-  readonly status: number
-  readonly headers: Headers
-  /** The body. It is cut after `OUTBOX_LIMITS.answerBytes`, and the rest is not read. */
-  readonly text: string
-}
-
-/** Throws `destination-unreachable`. Its message names only the host, because a path may contain a secret. */
-export async function request(url: string, options: Request): Promise<Answer> {
+/**
+ * Throws `destination-unreachable`, or what is wrong with the proxy. A message names only the host, because a path may
+ * contain a secret.
+ */
+export async function request(address: string, options: Request): Promise<Answer> {
   const { method = 'POST', headers, body, timeoutMs = OUTBOX_LIMITS.answerMs } = options
+  const url = new URL(address)
   const timeout = AbortSignal.timeout(timeoutMs)
   try {
-    const response = await fetch(url, {
-      ...{ method, body: body ?? null, redirect: 'manual' },
-      headers: { 'user-agent': 'halab', ...headers },
+    return await exchange(url, {
+      ...{ method, body, answerBytes: OUTBOX_LIMITS.answerBytes },
+      headers: { accept: '*/*', ...headers },
       signal: AbortSignal.any([options.signal, timeout]),
     })
-    return { status: response.status, headers: response.headers, text: await startOf(response) }
   } catch (error) {
+    if (isHalabError(error)) throw error
     const [what, hint] = timeout.aborted
       ? [`did not answer within ${timeoutMs / 1000} s`, 'Check that it is running.']
       : troubleOf(error)
-    throw new HalabError('destination-unreachable', `${new URL(url).host} ${what}`, { hint })
+    throw new HalabError('destination-unreachable', `${url.host} ${what}`, { hint })
   }
-}
-
-async function startOf({ body }: Response): Promise<string> {
-  const chunks: Uint8Array[] = []
-  let bytes = 0
-  for await (const chunk of (body ?? []) as AsyncIterable<Uint8Array>) {
-    chunks.push(chunk)
-    bytes += chunk.length
-    if (bytes >= OUTBOX_LIMITS.answerBytes) break
-  }
-  return Buffer.concat(chunks, Math.min(bytes, OUTBOX_LIMITS.answerBytes)).toString()
 }
 
 function troubleOf(error: unknown): readonly [what: string, hint: string] {
-  const code = String((error as { cause?: { code?: unknown } }).cause?.code)
+  const { code: own, cause } = error as { code?: unknown; cause?: { code?: unknown } }
+  const code = String(cause?.code ?? own)
   if (code === 'ECONNREFUSED') return ['refused the connection', 'Check that it is running.']
   if (code === 'ENOTFOUND' || code === 'EAI_AGAIN')
     return ['was not found', 'Check the address, and the network of halab’s server.']
