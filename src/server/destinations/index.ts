@@ -4,7 +4,6 @@ import { HalabError, isHalabError } from '../../errors.ts'
 import {
   DESTINATION_KINDS,
   type DestinationChange,
-  type DestinationKind,
   type DestinationListing,
   type DestinationRequest,
   type DestinationTest,
@@ -18,19 +17,14 @@ import { outboxCounts } from '../outbox/overview.ts'
 import { inTransaction, type Store } from '../store/database.ts'
 import { requireAddress, requireFittingSettings } from './input.ts'
 import { itemsFor, scoresSoFar, withdrawSelfReported } from './notices.ts'
-import type { Notice, Protocol } from './protocol.ts'
+import { createSender, PROTOCOLS, sendTo } from './sender.ts'
 import {
   deleteDestination,
   type Destination,
   destinationsOf,
-  findDestination,
   listingOf,
   saveDestination,
 } from './table.ts'
-import { WEBHOOK } from './webhook.ts'
-import { XAPI } from './xapi.ts'
-
-const PROTOCOLS: Readonly<Record<DestinationKind, Protocol>> = { xapi: XAPI, webhook: WEBHOOK }
 
 /** A `classId` of null means the owner's own results. A wrong `name` throws `unknown-destination`. */
 export interface Destinations {
@@ -101,12 +95,13 @@ export function createDestinations(sources: Sources): Destinations {
         addedAt: new Date(now()).toISOString(),
       })
     },
-    change: (classId, name, change) => save({ ...named(classId, name), ...change }),
+    change: (classId, name, change) =>
+      save({ ...named(classId, name), ...change, ...(change.url && { isGone: false }) }),
     async test(classId, name) {
       const destination = named(classId, name)
       const attempt = { id: randomUUID(), nowMs: now(), signal: closing }
       try {
-        const delivery = await PROTOCOLS[destination.kind].send(destination, 'test', attempt)
+        const delivery = await sendTo(store, destination, 'test', attempt)
         const reason = delivery.outcome === 'delivered' ? null : delivery.reason
         return { delivered: reason === null, reason }
       } catch (error) {
@@ -141,19 +136,10 @@ export function createDestinations(sources: Sources): Destinations {
 }
 
 function connectToOutbox({ store, outbox, now }: Sources): void {
-  const find = (id: string) => store.with((database) => findDestination(database, id))
   outbox.onResult((result, database) =>
     destinationsOf(database, result.classId).flatMap((each) => itemsFor(database, each, result)),
   )
-  for (const kind of DESTINATION_KINDS)
-    outbox.register(kind, {
-      nameOf: (id) => find(id)?.name ?? kind,
-      async send({ id, destination, payload }, signal) {
-        const found = find(destination)
-        if (!found) return { outcome: 'refused', reason: 'The destination has been removed.' }
-        return PROTOCOLS[kind].send(found, payload as Notice, { id, nowMs: now(), signal })
-      },
-    })
+  for (const kind of DESTINATION_KINDS) outbox.register(kind, createSender(store, kind, now))
 }
 
 function requireRoom(others: readonly Destination[], name: string): void {

@@ -71,12 +71,13 @@ function deedOf(result: RecordedResult, homePage: string): Deed {
     case 'score':
     case 'failed-check': {
       const { score: raw, max } = result
-      const score = { scaled: max > 0 ? raw / max : 0, raw, min: 0, max }
+      // xAPI requires that `min` is below `max`.
+      const points = max > 0 && { score: { scaled: raw / max, raw, min: 0, max } }
       const object = lab(result.lab)
       if (result.type === 'failed-check')
-        return { verb: 'failed', object, outcome: { score, success: false } }
-      if (raw < max) return { verb: 'progressed', object, outcome: { score } }
-      return { verb: 'passed', object, outcome: { score, success: true, completion: true } }
+        return { verb: 'failed', object, outcome: { ...points, success: false } }
+      if (raw < max) return { verb: 'progressed', object, outcome: { ...points } }
+      return { verb: 'passed', object, outcome: { ...points, success: true, completion: true } }
     }
     case 'answer':
       return answered(lab(result.lab), 'tasks', result.task, {

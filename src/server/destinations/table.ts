@@ -8,9 +8,11 @@ export interface Destination extends Omit<DestinationListing, 'origin'> {
   readonly classId: string | null
   readonly url: string
   readonly secret: string
+  /** Whether the latest answer of this address was 410. It then gets only what a person asks for. */
+  readonly isGone?: boolean
 }
 
-type Settings = Pick<Destination, 'selfReported' | 'identify' | 'homePage' | 'email'>
+type Settings = Pick<Destination, 'selfReported' | 'identify' | 'homePage' | 'email' | 'isGone'>
 type Row = Omit<Destination, keyof Settings> & { readonly settings: string }
 
 function read(database: DatabaseSync, where: string, value: string | null): Destination[] {

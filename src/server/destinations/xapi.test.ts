@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
 import { z } from 'zod'
 import { type Received, startReceiver } from '../outbox/testing.ts'
-import { HOME, openSchool, tour } from './testing.ts'
+import { statementOf } from './statement.ts'
+import { ANN, HOME, openSchool, tour } from './testing.ts'
 
 const STORE = { kind: 'xapi', name: 'lrs', secret: 'halab:pass:word' } as const
 
@@ -43,6 +44,19 @@ test('every type of result becomes a statement', async () => {
       'x-experience-api-version': '1.0.3',
     },
   })
+})
+
+test.each([
+  [{ type: 'score' }, { success: true, completion: true }],
+  [{ type: 'failed-check', tasks: ['stop-leader'] }, { success: false }],
+] as const)('a statement about a lab without points has no score: %j', (facts, outcome) => {
+  const result = {
+    ...{ ...facts, lab: 'tour', score: 0, max: 0, person: 'ann', classId: null },
+    ...{ at: '2026-02-01T10:00:00.000Z', selfReported: false },
+  }
+  const notice = { result, learner: ANN, class: null }
+  const statement = statementOf('id', notice, { homePage: HOME, identify: 'id' })
+  expect(statement).toHaveProperty('result', outcome)
 })
 
 test.each([

@@ -37,6 +37,7 @@ export function deliveryOf(
   return {
     outcome: 'refused',
     reason: `${name} ${what} (HTTP ${status}). ${todo}, then try again.`,
+    ...(status === 410 && { isGone: true }),
   }
 }
 

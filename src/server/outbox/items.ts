@@ -56,6 +56,20 @@ export function removeItems(database: DatabaseSync, { kind, destination }: Desti
   database.prepare(`DELETE FROM outbox WHERE ${OF_DESTINATION}`).run({ kind, destination })
 }
 
+/** Refuses all waiting items of a destination except this one. Each counts as tried. */
+export function refuseOthers(
+  database: DatabaseSync,
+  { kind, destination, id }: Pick<Item, keyof Destination | 'id'>,
+  reason: string,
+): void {
+  database
+    .prepare(
+      `UPDATE outbox SET state = 'refused', tries = tries + 1, reason = :reason
+       WHERE state = 'waiting' AND ${OF_DESTINATION} AND id != :id`,
+    )
+    .run({ kind, destination, id, reason })
+}
+
 /** The destinations for which items are waiting, each with the time of its next try. */
 export function waitingDestinations(
   database: DatabaseSync,

@@ -35,8 +35,8 @@ export type Delivery =
   | { readonly outcome: 'delivered' }
   /** `afterMs` is what the destination has asked for. Until then, it gets none of its items. */
   | { readonly outcome: 'later'; readonly reason: string; readonly afterMs?: number }
-  /** The item is kept, and is sent again only when an instructor says so. */
-  | { readonly outcome: 'refused'; readonly reason: string }
+  /** The item is kept, and is sent again only when an instructor says so. `isGone` stands for HTTP 410. */
+  | { readonly outcome: 'refused'; readonly reason: string; readonly isGone?: true }
 
 export interface Sender {
   /**
