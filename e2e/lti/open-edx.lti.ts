@@ -91,6 +91,24 @@ test('the browser keeps halab’s cookies out of the platform’s frame', async 
   expect(await page.evaluate(() => document.cookie)).toBe('probe=1')
 })
 
+test('the link in the frame is offered once, and for less than five minutes', async ({ page }) => {
+  const frame = page.frameLocator('iframe')
+  const expectWithdrawn = async () => {
+    await expect(frame.getByRole('status')).toContainText('Reload this page', {
+      useInnerText: true,
+    })
+    await expect(frame.getByRole('link')).toBeHidden()
+  }
+  const picker = await launch(page, `${TEACHER}&deep=1`)
+  await expect(picker.getByRole('heading')).toHaveText('Pick labs')
+  await expectWithdrawn()
+  await page.clock.install()
+  await page.reload()
+  await expect(frame.getByRole('link')).toBeVisible()
+  await page.clock.fastForward('05:00')
+  await expectWithdrawn()
+})
+
 test('a teacher picks a lab, and the platform gets it in its own frame', async ({ page }) => {
   const picker = await launch(page, `${TEACHER}&deep=1`)
   await expect(picker.getByRole('heading')).toHaveText('Pick labs')
@@ -114,6 +132,8 @@ test('without that frame, the window takes the picked lab to the platform itself
 })
 
 test('a learner gets a seat, and the teacher sees who has come', async ({ page, browser }) => {
+  // From here on, the platform has to find the right one of two keys.
+  await school.halab.cli('lti', 'rotate-key')
   const teacher = await launch(page, TEACHER)
   const members = teacher.getByRole('region', { name: 'Members of the course' })
   await expect(teacher.locator('.class-head h2')).toHaveText('Distributed systems')

@@ -16,6 +16,7 @@ import { createDestinations } from './destinations/index.ts'
 import { pagesOf } from './lessons.ts'
 import { SERVER_LIMITS } from './limits.ts'
 import { listen } from './listen.ts'
+import { maxClassesFrom } from './lti/class-limit.ts'
 import { createLti } from './lti/index.ts'
 import { createMetrics } from './metrics.ts'
 import { createOutbox } from './outbox/index.ts'
@@ -101,7 +102,7 @@ export async function poolSizeHere(): Promise<number> {
 
 /**
  * Starts the server, and resolves once it answers all requests. Throws `no-site`, `port-in-use`, `cannot-listen`,
- * `insecure-host`.
+ * `insecure-host`, `bad-max-classes`.
  */
 export async function startServer(options: ServerOptions = {}): Promise<RunningServer> {
   const { host, onProgress, root = options.course ?? checkoutDir, state = stateDir() } = options
@@ -112,6 +113,7 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
     host,
     options.publicOrigin ?? process.env['HALAB_PUBLIC_ORIGIN'],
   )
+  const maxClasses = maxClassesFrom(process.env['HALAB_LTI_MAX_CLASSES'])
   const closing = new AbortController()
   const hasClass = () => classParts.classes.openClasses().length > 0
   const source = options.ownSeat?.programs
@@ -230,7 +232,7 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
     progressOf,
     outbox,
     pool,
-    lti: createLti({ ...classParts, root, origin, store, course, outbox, now, logOut }),
+    lti: createLti({ ...classParts, root, origin, store, course, outbox, now, logOut, maxClasses }),
     sockets,
     metrics,
     closing: closing.signal,

@@ -6,13 +6,14 @@
  *   POST   /lti/launch                      the platform sends its signed token
  *   POST   /lti/pick                        the labs that a teacher has picked
  *   GET    /lti/register                    dynamic registration, with the secret of an invitation
- *   GET    /lti/jwks                        halab's public key
+ *   GET    /lti/jwks                        halab's public keys
  *
  *   the owner
  *   GET    /api/lti                         LtiSetup
  *   POST   /api/lti/platforms            PlatformRequest  201 Platform
  *   POST   /api/lti/platforms/ID/remove  {}               Platform
  *   POST   /api/lti/invitations          PlatformTrust    RegistrationLink
+ *   POST   /api/lti/key/rotate           RotationRequest  KeyRotation
  *
  *   staff of a class that belongs to a platform's course
  *   GET    /api/class/lms/members           CourseMembers
@@ -55,7 +56,7 @@ export interface Platform extends PlatformAddresses {
   /** The host name of the platform, for people. */
   readonly name: string
   readonly clientId: string
-  /** `aud` of halab's requests for access tokens. */
+  /** `aud` of halab's requests for access tokens. A bare host is sent together with `tokenUrl`. */
   readonly audience: string
   readonly deployments: readonly string[]
   /** Whether an instructor's launch adds an unknown deployment. */
@@ -67,7 +68,20 @@ export interface Platform extends PlatformAddresses {
 export interface LtiSetup {
   /** The server's address, as browsers and platforms see it. */
   readonly origin: string
+  /** What Moodle's administrator has to allow, if Moodle would not fetch halab's keys from this address. */
+  readonly moodleWarning: string | null
   readonly platforms: readonly Platform[]
+}
+
+export interface RotationRequest {
+  /** Withdraw the old keys at once, because others may know them. */
+  readonly now?: boolean
+}
+
+/** halab's newest key. */
+export interface KeyRotation {
+  readonly kid: string
+  readonly signsFrom: string
 }
 
 /** The address that a platform's administrator enters for dynamic registration. It works once. */

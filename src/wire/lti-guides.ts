@@ -14,6 +14,11 @@ export function toolAddresses(origin: string) {
 /** All schools with Blackboard share this issuer, and the client id of a tool. Only the deployment names the school. */
 export const BLACKBOARD_ISSUER = 'https://blackboard.com'
 
+const IN_CHOOSER = 'Show in activity chooser and as a preconfigured tool'
+
+/** A tool cannot choose these two settings when it registers itself. */
+export const AFTER_MOODLE_LINK = `In Moodle, also edit the tool’s settings: set “Tool configuration usage” to “${IN_CHOOSER}”, or teachers will not find halab. Set “Default launch container” to “New window”.`
+
 export interface Guide {
   readonly title: string
   /** Where the platform has the form for a new tool. */
@@ -37,6 +42,7 @@ export const GUIDES: Readonly<Record<PlatformKind, Guide>> = {
       ['Public keyset', jwks],
       ['Initiate login URL', login],
       ['Redirection URI(s)', launch],
+      ['Tool configuration usage', IN_CHOOSER],
       ['Default launch container', 'New window'],
       ['Supports Deep Linking', 'yes'],
       ['IMS LTI Assignment and Grade Services', 'grade sync and column management'],
@@ -63,15 +69,19 @@ export const GUIDES: Readonly<Record<PlatformKind, Guide>> = {
       ['Public JWK URL', jwks],
       ['LTI Advantage Services', 'assignment data, submission results, user data'],
       ['Privacy Level', 'Public'],
-      ['Placements', 'Assignment Selection, with LtiDeepLinkingRequest'],
+      ['Placements', 'Assignment Selection and Link Selection, with LtiDeepLinkingRequest'],
     ],
     back: 'The client ID is the number in the key’s column “Details”. Turn the key on, and add it under Settings, Apps, By Client ID.',
-    addresses: (url) => ({
-      issuer: 'https://canvas.instructure.com',
-      authUrl: 'https://sso.canvaslms.com/api/lti/authorize_redirect',
-      tokenUrl: `${url}/login/oauth2/token`,
-      jwksUrl: 'https://sso.canvaslms.com/api/lti/security/jwks',
-    }),
+    addresses(url) {
+      // A school's test and beta instances have an issuer and keys of their own.
+      const stage = /^https:\/\/[^/]+(\.test|\.beta)\.instructure\.com(\/|$)/.exec(url)?.[1] ?? ''
+      return {
+        issuer: `https://canvas${stage}.instructure.com`,
+        authUrl: `https://sso${stage}.canvaslms.com/api/lti/authorize_redirect`,
+        tokenUrl: `${url}/login/oauth2/token`,
+        jwksUrl: `https://sso${stage}.canvaslms.com/api/lti/security/jwks`,
+      }
+    },
   },
   blackboard: {
     title: 'Blackboard',

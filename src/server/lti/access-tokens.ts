@@ -18,12 +18,18 @@ const TOKEN = z.object({
   expires_in: z.coerce.number().default(0),
 })
 
+/** Moodle gives the same answer for all of these causes. */
+const TOKEN_HINT =
+  'Check that the clocks of both servers are right, that the platform can fetch halab’s keys (Moodle blocks private addresses and unusual ports), and that halab is active there.'
+
 export function createCallService(key: ToolKey): CallService {
   const tokens = new Map<string, { readonly token: string; readonly untilMs: number }>()
 
   async function newToken(platform: Platform, scope: string, signal: AbortSignal | undefined) {
     const { clientId, audience, tokenUrl } = platform
-    const claims = { iss: clientId, sub: clientId, aud: audience, jti: randomUUID() }
+    // Canvas names a bare host as the audience when it registers halab, but its older versions accept only the URL.
+    const aud = /^[\w.-]+(:\d+)?$/.test(audience) ? [audience, tokenUrl] : audience
+    const claims = { iss: clientId, sub: clientId, aud, jti: randomUUID() }
     const form = new URLSearchParams({
       grant_type: 'client_credentials',
       client_assertion_type: 'urn:ietf:params:oauth:client-assertion-type:jwt-bearer',
@@ -32,7 +38,8 @@ export function createCallService(key: ToolKey): CallService {
     })
     const headers = { 'content-type': 'application/x-www-form-urlencoded' }
     const call = { url: tokenUrl, headers, body: String(form), signal }
-    const granted = readAnswer(TOKEN, await callPlatform(platform, call), 'an access token')
+    const answer = await callPlatform(platform, call)
+    const granted = readAnswer(TOKEN, answer, 'an access token', TOKEN_HINT)
     const seconds = granted.expires_in - LTI_LIMITS.tokenMarginSeconds
     return { token: granted.access_token, untilMs: Date.now() + seconds * 1000 }
   }

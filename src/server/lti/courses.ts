@@ -2,7 +2,7 @@
  * Which class belongs to which course of a platform, and which of its members is which person there, and
  * which of its links take grades.
  */
-import type { CourseSettings } from '../../wire/lti-api.ts'
+import type { CourseSettings, Platform } from '../../wire/lti-api.ts'
 import type { Store } from '../store/database.ts'
 import type { LinkLaunch } from './claims.ts'
 import type { OfferedLab } from './labs.ts'
@@ -41,6 +41,8 @@ export interface Link extends Pick<LinkLaunch, 'link' | 'grades'> {
 export interface Courses {
   classOf(key: CourseKey): string | undefined
   add(classId: string, key: CourseKey): void
+  /** The number of classes that belong to the deployments of a platform. */
+  countOf(platform: Platform): number
   memberService(classId: string): MemberService | undefined
   saveMemberService(classId: string, service: MemberService): void
   accounts(classId: string): readonly Account[]
@@ -70,6 +72,11 @@ export function createCourses(store: Store): Courses {
         'INSERT OR REPLACE INTO lti_courses (class, issuer, deployment, context) VALUES (?, ?, ?, ?)',
         ...[classId, issuer, deployment, context],
       ),
+    countOf: ({ issuer, deployments }) =>
+      all(
+        'SELECT 1 FROM lti_courses WHERE issuer = ? AND deployment IN (SELECT value FROM json_each(?))',
+        ...[issuer, JSON.stringify(deployments)],
+      ).length,
     memberService(classId) {
       const [row] = all(
         'SELECT members_platform, members_url FROM lti_courses WHERE class = ? AND members_url NOT NULL',

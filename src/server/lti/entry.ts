@@ -8,37 +8,43 @@ import { cleanName } from '../class/joining.ts'
 import { CLASS_LIMITS } from '../class/limits.ts'
 import type { ClassRecord, Member } from '../class/records.ts'
 import type { Launch, LinkLaunch } from './claims.ts'
+import { requireRoomForClass } from './class-limit.ts'
 import type { Courses } from './courses.ts'
 import { LTI_LIMITS } from './limits.ts'
 import type { Platforms } from './platforms.ts'
 import { quote } from './requests.ts'
-import { isGraded, roleOf } from './roles.ts'
+import { administratorHint, isDesigner, isGraded, roleOf } from './roles.ts'
 
 export interface EntrySources {
   readonly classes: ClassBook
   readonly courses: Courses
+  /** How many classes one platform may have. */
+  readonly maxClasses: number
   /** Ends all sessions and sockets of a person. */
   readonly logOut: (person: string) => void
 }
 
-/** Accepts a known deployment, and adds a new one for an instructor. Throws `unknown-deployment`. */
+/** Accepts a known deployment, and adds a new one for an instructor or a designer. Throws `unknown-deployment`. */
 export function requireDeployment(platforms: Platforms, platform: Platform, launch: Launch): void {
   const { deployment, roles } = launch
   if (platform.deployments.includes(deployment)) return
-  if (platform.learnsDeployments && roleOf(roles) === 'instructor')
+  if (platform.learnsDeployments && (roleOf(roles) === 'instructor' || isDesigner(roles)))
     return platforms.addDeployment(platform, deployment)
   throw new HalabError(
     'unknown-deployment',
     `halab is not set up for this course yet (deployment ${quote(deployment)})`,
     {
       hint: platform.learnsDeployments
-        ? 'A teacher of the course has to open this link once.'
+        ? (administratorHint(roles) ?? 'A teacher of the course has to open this link once.')
         : 'The person who runs halab has to register the platform again, and name this deployment and all earlier ones with `--deployment`.',
     },
   )
 }
 
-/** Throws `class-closed`, `class-locked`, `class-full` or `too-many-guests` for a learner who has no seat yet. */
+/**
+ * Throws `too-many-classes` for a new course, and `class-closed`, `class-locked`, `class-full` or `too-many-guests` for a
+ * learner who has no seat yet.
+ */
 export function enter(sources: EntrySources, platform: Platform, launch: LinkLaunch): Member {
   const { classes, courses, logOut } = sources
   const { subject, roles, membersUrl } = launch
@@ -67,13 +73,15 @@ export function enter(sources: EntrySources, platform: Platform, launch: LinkLau
 
 /** The class of the launch's course. The first launch opens it, without an end and without a day of deletion. */
 function classFor(
-  { classes, courses }: EntrySources,
-  { issuer, name }: Platform,
+  { classes, courses, maxClasses }: EntrySources,
+  platform: Platform,
   { deployment, course }: LinkLaunch,
 ): ClassRecord {
+  const { issuer, name } = platform
   const key = { issuer, deployment, context: course.id }
   const known = classes.find(courses.classOf(key) ?? '')
   if (known) return known
+  requireRoomForClass(courses, platform, maxClasses)
   const title = quote(course.title).slice(0, CLASS_LIMITS.titleChars).toWellFormed()
   const record: ClassRecord = {
     ...{ id: randomUUID(), title: title || `Course on ${name}`, code: newCode(), isLms: true },

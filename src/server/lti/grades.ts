@@ -18,6 +18,9 @@ export interface Grade {
   readonly points: number
   /** The best score that this server has graded. If `score` is higher, it is self-reported. */
   readonly checked: number
+  /** When the learner earned `checked`, and a self-reported `score`. A grade in the outbox may lack these. */
+  readonly checkedAt?: string | null
+  readonly reportedAt?: string | null
   /** When the score rose, but at least a second after the grade before it. */
   readonly timestamp: string
 }
@@ -31,14 +34,17 @@ export const gradeWords = (grade: Grade): string =>
 /** Each link of a class with each of its learners. Points come from the link, because an imported file can change `max`. */
 const STANDINGS = `
   SELECT platform, service, lti_links.lab, title, points, lti_people.person, subject,
-    sends_self_reported AS sendsReported,
+    sends_self_reported AS sendsReported, checked_at AS checkedAt, lab_results.at AS reportedAt,
     MIN(COALESCE(checked_score, 0), points) AS checked,
     IIF(score > checked_score AND max > 0, ROUND(MIN(score / max, 1) * points, 2), 0) AS reported
   FROM lti_links JOIN lti_courses USING (class) JOIN lti_people USING (class)
   LEFT JOIN lab_results ON lab_results.person = lti_people.person AND lab_results.lab = lti_links.lab
   WHERE class = :classId AND is_graded AND (:person IS NULL OR lti_people.person = :person)`
 
-interface Standing extends Pick<Grade, 'subject' | 'lab' | 'title' | 'points' | 'checked'> {
+interface Standing extends Pick<
+  Grade,
+  'subject' | 'lab' | 'title' | 'points' | 'checked' | 'checkedAt' | 'reportedAt'
+> {
   readonly platform: string
   readonly person: string
   /** A `GradeService` as JSON. */
@@ -83,6 +89,8 @@ function dueGrades(database: DatabaseSync, learners: Learners, at: string): read
   })
 }
 
+const NO_GRADE = { score: 0, checked: 0, checkedAt: null, reportedAt: null } as const
+
 /**
  * The grade that replaces `last`; undefined if that is still right. A grade falls only when the instructor stops
  * counting self-reported results. A learner who resets their progress keeps it.
@@ -94,12 +102,14 @@ function nextGrade(
 ): Grade | undefined {
   const { service, subject, lab, title, points, sendsReported, reported } = standing
   // A teacher may have given the link another lab.
-  const before = last?.lab === lab ? last : { score: 0, checked: 0 }
+  const before = last?.lab === lab ? last : NO_GRADE
   const checked = Math.max(standing.checked, before.checked)
   const score = sendsReported ? Math.max(checked, reported, before.score) : checked
   if (score === before.score && isSelfReported({ score, checked }) === isSelfReported(before))
     return undefined
   const earliestMs = last ? Date.parse(last.timestamp) + LTI_LIMITS.scoreGapMs : 0
   const timestamp = new Date(Math.max(Date.parse(at), earliestMs)).toISOString()
-  return { service, subject, lab, title, score, points, checked, timestamp }
+  const { checkedAt } = standing.checked > before.checked ? standing : before
+  const { reportedAt } = reported > before.score ? standing : before
+  return { service, subject, lab, title, score, points, checked, checkedAt, reportedAt, timestamp }
 }

@@ -3,10 +3,10 @@ import { createRemoteJWKSet, customFetch, errors, jwtVerify, type JWTPayload } f
 import { z } from 'zod'
 import { HalabError, isHalabError } from '../../errors.ts'
 import type { Platform } from '../../wire/lti-api.ts'
+import { ALGORITHM } from './key-table.ts'
 import { LTI_LIMITS } from './limits.ts'
 import { OPEN_AGAIN } from './logins.ts'
 import { callPlatform, readAnswer } from './requests.ts'
-import { ALGORITHM } from './tool-key.ts'
 
 /** Returns the token's claims. Throws `bad-id-token`, or why the platform's keys cannot be fetched. */
 export type VerifyToken = (platform: Platform, token: string, nonce: string) => Promise<JWTPayload>

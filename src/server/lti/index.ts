@@ -45,9 +45,11 @@ interface LtiOptions extends LabSources {
   readonly origin: string
   readonly store: Store
   readonly outbox: Outbox
-  /** The clock of grades, in milliseconds since 1970. */
+  /** The clock of grades and keys, in milliseconds since 1970. */
   readonly now: () => number
   readonly classes: ClassBook
+  /** How many classes one platform may have. */
+  readonly maxClasses: number
   /** Ends all sessions and sockets of a person. */
   readonly logOut: (person: string) => void
 }
@@ -55,7 +57,7 @@ interface LtiOptions extends LabSources {
 export function createLti(options: LtiOptions): Lti {
   const { origin, store, outbox, now } = options
   const launchUrl = toolAddresses(origin).launch
-  const key = createToolKey(store)
+  const key = createToolKey(store, now)
   const platforms = createPlatforms(store)
   const callService = createCallService(key)
   const courses = createCourses(store)

@@ -50,6 +50,8 @@ export const REGISTER = z.object({
 
 export const SETTINGS = z.strictObject({ sendsSelfReported: z.boolean() })
 
+export const ROTATION = z.strictObject({ now: z.boolean().optional() })
+
 const trust = { privateNetwork: z.boolean().optional(), sharedUser: z.boolean().optional() }
 export const TRUST = z.strictObject(trust)
 export const PLATFORM: z.ZodType<PlatformRequest> = z.strictObject({

@@ -3,8 +3,10 @@ import { SignJWT, UnsecuredJWT, type JWTPayload } from 'jose'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { LTI_LIMITS } from './limits.ts'
 import { CLAIM } from './names.ts'
-import { CLIENT_ID, KEY, newKey, ROLE, sign, TEACHER } from './testing/platform.ts'
+import { KEY, newKey, sign, TEACHER } from './testing/platform.ts'
+import { ROLE } from './testing/rules.ts'
 import { refusalIn, startSchool } from './testing/school.ts'
+import { CLIENT_ID } from './testing/tool-tokens.ts'
 
 test('a login in a frame offers a window of its own, and there it goes to the platform', async () => {
   const { fixture, lms } = await startSchool()
@@ -193,5 +195,6 @@ test('only the routes for platforms take forms, under halab’s own name and up 
 test('halab does not connect to a private address unless the owner has allowed it', async () => {
   const { launch, lms } = await startSchool({ privateNetwork: false })
   expect((await launch(TEACHER)).refusal).toBe('private-address')
-  expect(lms.received).toEqual([])
+  // Only the browser has been there.
+  expect(lms.received.map(({ path }) => path.split('?')[0])).toEqual(['/auth'])
 })

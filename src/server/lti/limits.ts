@@ -3,16 +3,22 @@ export const LTI_LIMITS = {
   secretBytes: 32,
   /** Time from the login to the launch. It is a redirect, unless the platform asks for a password in between. */
   loginMs: 10 * 60_000,
+  /** How long the link in a platform's frame is offered. Canvas forgets a launch after five minutes. */
+  frameLinkMs: 280_000,
   /** Time for a teacher to pick labs. */
   pickMs: 60 * 60_000,
   /** How many logins, or lists of labs, may be open. Beyond this the oldest is forgotten, so memory stays bounded. */
   openSecrets: 20_000,
   /** A whole lecture hall comes from one address within a minute, with three requests for each launch. */
   requestsPerAddress: 1_200,
-  /** By how much the clock of a platform may differ from this machine's. */
+  /** By how much the clock of a platform may differ from this machine's, for tokens in both directions. */
   clockSeconds: 60,
   /** A token with an unknown key makes halab fetch the platform's keys again, but at most this often. */
   keysAgainMs: 30_000,
+  /** How long halab's new key is published before it signs. Platforms may keep their copy of the key set this long. */
+  newKeyMs: 24 * 60 * 60_000,
+  /** How long the old key stays published after that. Its last tokens are valid for minutes. */
+  oldKeyMs: 60 * 60_000,
 
   /** Longest id of a person, course, link, client or deployment. The specification allows 255 characters. */
   idChars: 255,
@@ -21,6 +27,8 @@ export const LTI_LIMITS = {
   hintChars: 8_000,
   /** How many deployments a platform may have. Some have one for each course. */
   deployments: 2_000,
+  /** How many classes a platform may have by default. The server keeps each one in memory, with up to 200 seats. */
+  classes: 100,
   /** Each launch without a person takes a new seat. Guests must not take all seats of a course. */
   guests: 20,
   /** How long a link for dynamic registration works. It is often sent to an administrator by mail. */
@@ -28,6 +36,8 @@ export const LTI_LIMITS = {
 
   /** How long a platform may take for an answer. */
   answerMs: 20_000,
+  /** How long halab waits for the address of its own name, which it needs only for a warning. */
+  ownLookupMs: 2_000,
   /** Largest answer of a platform. A page with a thousand members has a quarter of this. */
   answerBytes: 2 * 1024 * 1024,
   /** How much of a text from a platform is shown to people. */

@@ -56,7 +56,9 @@ export function createReadMembers(sources: Sources): ReadMembers {
       const member = classes.member(ids.get(listed.user_id) ?? '')
       const name = cleanName(nameOf(listed)) || (member?.name ?? null)
       const hasCome = member !== undefined
-      return { name, role: roleOf(listed.roles), hasCome, seat: member?.seat ?? null }
+      // Moodle lists a non-editing teacher as a learner, but launches the same person as an instructor.
+      const role = member?.role ?? roleOf(listed.roles)
+      return { name, role, hasCome, seat: member?.seat ?? null }
     })
     return { members, readAt }
   }

@@ -16,6 +16,7 @@ export const CLAIM = {
   pickSettings: `${SPEC}/lti-dl/claim/deep_linking_settings`,
   pickData: `${SPEC}/lti-dl/claim/data`,
   picked: `${SPEC}/lti-dl/claim/content_items`,
+  platform: `${SPEC}/lti-platform-configuration`,
   tool: `${SPEC}/lti-tool-configuration`,
 } as const
 

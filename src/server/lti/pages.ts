@@ -1,8 +1,10 @@
 /** The pages that people see between a platform and the course. */
 import { h } from 'hastscript'
 import type { ErrorBody } from '../../errors.ts'
+import { AFTER_MOODLE_LINK } from '../../wire/lti-guides.ts'
 import { counted } from '../../words.ts'
 import type { LoginRequest } from './input.ts'
+import { LTI_LIMITS } from './limits.ts'
 import type { Page } from './page-frame.ts'
 import type { Offer, Picked } from './picking.ts'
 
@@ -11,6 +13,9 @@ import type { Offer, Picked } from './picking.ts'
  * the policy for forms would also stop the redirect to the platform.
  *
  * A platform expects the picked labs from this frame, so the new window keeps its opener, and hands them to it.
+ *
+ * Moodle and Canvas accept a launch once, and Canvas only for five minutes. After that, a new launch needs a reload of
+ * the platform's page, which a frame of another site cannot cause.
  */
 export function ownWindowPage(request: LoginRequest): Page {
   const href = `/lti/login?${new URLSearchParams({ ...request, window: 'own' })}`
@@ -18,10 +23,29 @@ export function ownWindowPage(request: LoginRequest): Page {
   return {
     title: 'halab',
     content: [
-      h('p', h('a', link, 'Open the lab in its own window')),
+      h('p#offer', h('a', link, 'Open the lab in its own window')),
+      h(
+        'div',
+        { role: 'status' },
+        h('p#used', { hidden: true }, 'Reload this page to open the lab in a new window.'),
+      ),
       h('form#relay', { method: 'post' }, h('input', { type: 'hidden', name: 'JWT' })),
     ],
     script: `
+      const offer = document.getElementById('offer')
+      const withdraw = () => {
+        offer.hidden = true
+        document.getElementById('used').hidden = false
+      }
+      const untilMs = Date.now() + ${LTI_LIMITS.frameLinkMs}
+      setTimeout(withdraw, ${LTI_LIMITS.frameLinkMs})
+      const press = (event) => {
+        if (event.button > 1) return
+        // Timers stand still while a computer sleeps.
+        if (Date.now() > untilMs) event.preventDefault()
+        withdraw()
+      }
+      for (const type of ['click', 'auxclick']) offer.firstChild.addEventListener(type, press)
       addEventListener('message', ({ origin, data }) => {
         if (origin !== location.origin || !data?.jwt) return
         const form = document.getElementById('relay')
@@ -94,7 +118,7 @@ export function pickedPage({ returnUrl, jwt }: Picked): Page {
 export function registeredPage(name: string): Page {
   return {
     title: 'halab is registered',
-    content: [h('p', `Activate the tool in ${name}. Teachers can then add labs to their courses.`)],
+    content: [h('p', `Activate the tool in ${name}.`), h('p', AFTER_MOODLE_LINK)],
     script: `(opener ?? parent).postMessage({ subject: 'org.imsglobal.lti.close' }, '*')`,
   }
 }

@@ -8,7 +8,7 @@ import { LTI_LIMITS } from './limits.ts'
 import { OPEN_AGAIN } from './logins.ts'
 import { CLAIM, LTI_VERSION } from './names.ts'
 import type { Platforms } from './platforms.ts'
-import { roleOf } from './roles.ts'
+import { administratorHint, isDesigner, roleOf } from './roles.ts'
 import type { ToolKey } from './tool-key.ts'
 import { createWaiting } from './waiting.ts'
 
@@ -46,12 +46,20 @@ export function createPicking(sources: Sources): Picking {
   const linkTo = ({ id, title, points }: OfferedLab) => ({
     // Without `url`, Blackboard makes a link that leads nowhere.
     ...{ type: 'ltiResourceLink', title, url: launchUrl, custom: { lab: id } },
+    // Canvas then opens the link in a new tab, and not in a frame.
+    window: { targetName: '_blank' },
     ...(points > 0 && { lineItem: { label: title, scoreMaximum: points, resourceId: id } }),
   })
   return {
     async offer(platform, launch) {
-      if (roleOf(launch.roles) === 'learner')
-        throw new HalabError('forbidden', 'Only teachers of the course can pick labs')
+      if (roleOf(launch.roles) === 'learner' && !isDesigner(launch.roles))
+        throw new HalabError(
+          'forbidden',
+          'Only teachers and designers of the course can pick labs',
+          {
+            hint: administratorHint(launch.roles),
+          },
+        )
       if (!launch.settings.accept_types.includes('ltiResourceLink'))
         throw new HalabError('no-links-here', 'The platform does not accept links to labs here', {
           hint: 'Add halab as an activity or an assignment instead.',

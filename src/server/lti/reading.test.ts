@@ -104,3 +104,17 @@ test('a platform’s addresses follow from its kind, and those that cannot are a
     'missing: Keyset URL (--jwks-url), Deployment ID (--deployment)',
   )
 })
+
+test.each([
+  ['school.instructure.com', ''],
+  ['school.test.instructure.com', '.test'],
+  ['School.Beta.instructure.com/', '.beta'],
+  ['test.instructure.com', ''],
+  ['school.test.instructure.com.example', ''],
+])('Canvas at %s has the issuer and the keys of its own instance', (host, stage) => {
+  expect(platformOf({ kind: 'canvas', url: `https://${host}`, clientId: 'c' })).toMatchObject({
+    issuer: `https://canvas${stage}.instructure.com`,
+    authUrl: `https://sso${stage}.canvaslms.com/api/lti/authorize_redirect`,
+    jwksUrl: `https://sso${stage}.canvaslms.com/api/lti/security/jwks`,
+  })
+})

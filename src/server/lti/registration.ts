@@ -32,6 +32,7 @@ const CONFIGURATION = z.object({
   registration_endpoint: ADDRESS,
   authorization_server: optional(z.string().max(LTI_LIMITS.urlChars)),
   scopes_supported: optional(z.array(z.string())),
+  [CLAIM.platform]: z.object({ product_family_code: z.string() }).optional().catch(undefined),
 })
 const REGISTERED = z.object({
   client_id: PLATFORM_ID,
@@ -106,7 +107,7 @@ async function exchange(request: Request, trust: Trust, origin: string): Promise
   const answer = await callPlatform(trust, {
     url: offered.registration_endpoint,
     headers: { accept, 'content-type': accept, ...(token && { authorization: `Bearer ${token}` }) },
-    body: JSON.stringify(toolDescription(origin, offered.scopes_supported)),
+    body: JSON.stringify(toolDescription(origin, offered)),
   })
   const registered = readAnswer(REGISTERED, answer, 'the registration')
   const deployment = registered[CLAIM.tool]?.deployment_id
@@ -120,7 +121,14 @@ async function exchange(request: Request, trust: Trust, origin: string): Promise
   }
 }
 
-function toolDescription(origin: string, supported: readonly string[] | undefined): object {
+/** Without placements, Canvas offers halab only for modules, and not for assignments. */
+const CANVAS_PLACEMENTS = ['assignment_selection', 'link_selection'].map(
+  (name) => `https://canvas.instructure.com/lti/${name}`,
+)
+
+function toolDescription(origin: string, offered: z.infer<typeof CONFIGURATION>): object {
+  const supported = offered.scopes_supported
+  const isCanvas = offered[CLAIM.platform]?.product_family_code.startsWith('canvas')
   const { login, launch, jwks, domain } = toolAddresses(origin)
   const scopes = Object.values(SCOPE).filter((scope) => supported?.includes(scope) ?? true)
   return {
@@ -132,7 +140,13 @@ function toolDescription(origin: string, supported: readonly string[] | undefine
       ...{ domain, target_link_uri: launch },
       // Moodle sends names only if they are asked for here.
       claims: ['iss', 'sub', 'name'],
-      messages: [{ type: 'LtiDeepLinkingRequest', target_link_uri: launch }],
+      messages: [
+        {
+          type: 'LtiDeepLinkingRequest',
+          target_link_uri: launch,
+          ...(isCanvas && { placements: CANVAS_PLACEMENTS }),
+        },
+      ],
     },
   }
 }

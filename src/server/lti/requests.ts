@@ -87,15 +87,20 @@ function statusWords({ status, text }: PlatformAnswer): string {
 }
 
 /**
- * Reads the JSON of an answer. `what` names what was asked for. Throws `platform-refused` with the answer as its cause,
- * or `platform-unclear`.
+ * Reads the JSON of an answer. `what` names what was asked for. Throws `platform-refused` with `hint` and with the answer
+ * as its cause, or `platform-unclear`.
  */
-export function readAnswer<T>(schema: z.ZodType<T>, answer: PlatformAnswer, what: string): T {
+export function readAnswer<T>(
+  schema: z.ZodType<T>,
+  answer: PlatformAnswer,
+  what: string,
+  hint = 'Ask its administrator to check halab’s settings there.',
+): T {
   if (answer.status < 200 || answer.status >= 300)
     throw new HalabError(
       'platform-refused',
       `The platform refused the request for ${what} (${statusWords(answer)})`,
-      { hint: 'Ask its administrator to check halab’s settings there.', cause: answer },
+      { hint, cause: answer },
     )
   const unclear = (why: string) =>
     new HalabError('platform-unclear', `The platform’s answer about ${what} cannot be read: ${why}`)

@@ -19,3 +19,18 @@ export function roleOf(roles: readonly string[]): Exclude<Role, 'owner'> {
 /** Platforms refuse grades for anybody but their learners. Observers and visitors get a seat, but no grades. */
 export const isGraded = (roles: readonly string[]): boolean =>
   roleOf(roles) === 'learner' && has(roles, 'Learner')
+
+/** Designers build a course, but have no rights over its learners. */
+export const isDesigner = (roles: readonly string[]): boolean => has(roles, 'ContentDeveloper')
+
+const ADMINISTRATOR =
+  /^http:\/\/purl\.imsglobal\.org\/vocab\/lis\/v2\/(institution|system)\/person#(Administrator|SysAdmin)$/
+
+/**
+ * What an administrator of the whole platform can do about a refusal; undefined for other people. That role gives no
+ * rights, because Canvas also sends it in courses in which the person is a student.
+ */
+export const administratorHint = (roles: readonly string[]): string | undefined =>
+  roles.some((role) => ADMINISTRATOR.test(role))
+    ? 'You are an administrator of the platform, but not a teacher of this course. Enrol in the course as a teacher, and try again.'
+    : undefined

@@ -6,12 +6,13 @@ import { deliveryOf } from '../outbox/delivery.ts'
 import type { Delivery, Item, Sender } from '../outbox/index.ts'
 import type { CallService } from './access-tokens.ts'
 import { optional } from './claims.ts'
-import { type Grade, gradeWords } from './grades.ts'
+import type { Grade } from './grades.ts'
 import { ADDRESS } from './input.ts'
 import { LTI_LIMITS } from './limits.ts'
 import { SCOPE } from './names.ts'
 import type { Platforms } from './platforms.ts'
 import { readAnswer, type PlatformAnswer, type PlatformCall } from './requests.ts'
+import { SAME_SUBMISSION, scoreOf } from './score.ts'
 
 /** A request to the services of the platform that gets the grade. */
 type Call = (scope: string, call: PlatformCall) => Promise<PlatformAnswer>
@@ -27,7 +28,7 @@ const RESULTS = z.array(
 )
 
 const NOT_GRADED =
-  'Check that the learner is enrolled, and that the activity is published, has a grade and allows more attempts'
+  'Check that the learner is enrolled, and that the activity is published and has a grade'
 const NOT_ALLOWED = 'Allow the grade service for halab in the tool’s settings'
 /** What a teacher can do about a refusal. */
 const REMEDIES: Readonly<Record<number, string>> = {
@@ -71,16 +72,26 @@ export function createGradeSender(
 const isConflict = ({ status, text }: PlatformAnswer): boolean =>
   status === 409 || (status === 400 && /timestamp/i.test(text))
 
+/** Canvas refuses a new submission after the last attempt that the assignment allows. */
+const hasNoAttempts = ({ status, text }: PlatformAnswer): boolean =>
+  status === 422 && /attempts/i.test(text)
+
 /** Returns the platform's answer, or null if it already has the grade. */
 async function sendGrade(call: Call, item: Item, nowMs: number): Promise<PlatformAnswer | null> {
   const grade = item.payload as Grade
   const column = grade.service.lineitem ?? (await findColumn(call, grade))
-  const post = (timestamp: string) =>
+  const send = (score: object) =>
     call(SCOPE.score, {
       url: below(column, 'scores').href,
       headers: { 'content-type': `${MEDIA}.v1.score+json` },
-      body: JSON.stringify({ ...scoreOf(item), timestamp }),
+      body: JSON.stringify(score),
     })
+  const post = async (timestamp: string) => {
+    const score = { ...scoreOf(item, nowMs), timestamp }
+    const answer = await send(score)
+    // A lab is one piece of work, however often its score rises, so a limit on attempts must not stop the grade.
+    return hasNoAttempts(answer) ? send({ ...score, ...SAME_SUBMISSION }) : answer
+  }
   // Each try has the same time, so that the platform recognises a grade whose answer was lost.
   const answer = await post(grade.timestamp)
   if (!isConflict(answer)) return answer
@@ -89,21 +100,6 @@ async function sendGrade(call: Call, item: Item, nowMs: number): Promise<Platfor
   // The platform has another grade with a later time, e.g. because it dates grades by their arrival.
   const laterMs = Math.max(nowMs, Date.parse(grade.timestamp) + LTI_LIMITS.scoreGapMs)
   return post(new Date(laterMs).toISOString())
-}
-
-function scoreOf({ payload, delivered }: Item): object {
-  const grade = payload as Grade
-  return {
-    ...{ userId: grade.subject, scoreGiven: grade.score, scoreMaximum: grade.points },
-    activityProgress: grade.score < grade.points ? 'InProgress' : 'Completed',
-    // With any other value, Moodle and Canvas delete the grade.
-    gradingProgress: 'FullyGraded',
-    comment: gradeWords(grade),
-    // Otherwise Canvas counts each score as another attempt.
-    ...(delivered !== undefined && {
-      'https://canvas.instructure.com/lti/submission': { new_submission: false },
-    }),
-  }
 }
 
 /** The path goes before the query, which Moodle's columns have. */

@@ -1,13 +1,10 @@
 /** Registration, deep linking, members and grades, on a running server. */
-import { jwtVerify } from 'jose'
 import { expect, test, vi } from 'vitest'
 import { RUN } from '../fakes.ts'
 import { CLAIM } from './names.ts'
-import { CLIENT_ID, ROLE, TEACHER } from './testing/platform.ts'
-import { refusalIn, registrationOf, startSchool } from './testing/school.ts'
-
-const valueIn = ({ text }: { readonly text: string }, name: string): string =>
-  new RegExp(`name="${name}" value="([^"]+)"`).exec(text)?.[1] ?? ''
+import { TEACHER } from './testing/platform.ts'
+import { ROLE } from './testing/rules.ts'
+import { refusalIn, registrationOf, startSchool, valueIn } from './testing/school.ts'
 
 test('a platform registers itself once with the owner’s link, and only under its own name', async () => {
   const { fixture, lms, owner, launch } = await startSchool(null)
@@ -64,9 +61,7 @@ test('a teacher picks labs, and the platform gets them signed', async () => {
   expect(offer.session).toBe('')
   const picked = await pick(valueIn(offer, 'ticket'), 'tour', 'etcd-quorum')
   expect(picked.text).toContain(`action="${lms.url}/back"`)
-  const expected = { issuer: CLIENT_ID, audience: lms.url }
-  const { payload } = await jwtVerify(valueIn(picked, 'JWT'), lms.toolKeys, expected)
-  expect(payload).toMatchObject({
+  expect(await lms.toolTokens.read(valueIn(picked, 'JWT'), lms.url)).toMatchObject({
     [CLAIM.messageType]: 'LtiDeepLinkingResponse',
     [CLAIM.deployment]: 'd-1',
     [CLAIM.pickData]: 'kept',
@@ -105,14 +100,14 @@ test('staff see all pages of the course’s members, and who has come', async ()
 test('a check of a learner’s lab reaches the gradebook, and an imported result only if the teacher wants that', async () => {
   const { fixture, lms, launch } = await startSchool()
   const [teacher, { session }] = [await launch(TEACHER), await launch()]
-  const arrives = (...comments: string[]) =>
-    vi.waitFor(() => expect(lms.scores.map(({ comment }) => comment)).toEqual(comments), 60_000)
+  const arrives = (...scores: object[]) =>
+    vi.waitFor(() => expect(lms.scores).toMatchObject(scores), 60_000)
   const file = (await fixture.api(session, 'GET', '/api/progress/export')).json
   const labs = [{ lab: 'tour', score: 3, max: 3, at: new Date().toISOString() }]
   await fixture.api(session, 'POST', '/api/progress/import', { ...file, labs })
   await fixture.api(session, 'POST', '/api/runs', { lab: 'tour' })
   expect((await fixture.api(session, 'POST', `/api/runs/${RUN.name}/check`)).status).toBe(200)
-  await arrives('1 of 3 points')
+  await arrives({ scoreGiven: 1 })
   await fixture.api(teacher.session, 'POST', '/api/class/lms', { sendsSelfReported: true })
-  await arrives('1 of 3 points', '3 of 3 points (self-reported)')
+  await arrives({ scoreGiven: 1 }, { comment: '3 of 3 points (self-reported)' })
 })

@@ -5,7 +5,8 @@ import type { LtiSetup } from '../../wire/lti-api.ts'
 import { signature } from '../class/classroom.ts'
 import type { ServerContext } from '../context.ts'
 import { check, EMPTY, ID } from '../input.ts'
-import { PLATFORM, SETTINGS, TRUST } from '../lti/input.ts'
+import { PLATFORM, ROTATION, SETTINGS, TRUST } from '../lti/input.ts'
+import { moodleWarning } from '../lti/own-address.ts'
 import { platformOf } from '../lti/platforms.ts'
 import { ALLOW } from '../people/access.ts'
 import { visitorOf } from '../people/visitors.ts'
@@ -16,7 +17,15 @@ export function ltiPlatformRoutes(app: FastifyInstance, context: ServerContext):
   const { lti, classes } = context
   const { origin, platforms, registration, readMembers } = lti
 
-  app.get('/api/lti', ALLOW.owner, (): LtiSetup => ({ origin, platforms: platforms.list() }))
+  app.get('/api/lti', ALLOW.owner, async (): Promise<LtiSetup> => ({
+    origin,
+    moodleWarning: await moodleWarning(origin),
+    platforms: platforms.list(),
+  }))
+
+  app.post('/api/lti/key/rotate', ALLOW.owner, (request) =>
+    check(ROTATION, request.body).now ? lti.key.replace() : lti.key.rotate(),
+  )
 
   // A platform opens classes without the owner, so the owner is asked about shared users now.
   app.post('/api/lti/platforms', ALLOW.owner, async (request, reply) => {

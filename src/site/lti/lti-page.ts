@@ -36,13 +36,15 @@ class LtiPage extends HTMLElement {
   }
 
   async #open() {
-    const origin = (await this.#refresh())?.origin
-    if (origin === undefined) return this.replaceChildren(this.#list)
+    const setup = await this.#refresh()
+    if (!setup) return this.replaceChildren(this.#list)
+    const { origin, moodleWarning } = setup
+    const warning = origin.startsWith('http:') ? NEEDS_TLS : moodleWarning
     const registered = el(
       'section',
       { class: 'older' },
       el('h2', {}, 'Registered platforms'),
-      origin.startsWith('http:') && el('p', { class: 'lti-warning' }, NEEDS_TLS),
+      warning !== null && el('p', { class: 'lti-warning' }, warning),
       this.#list,
     )
     const form = platformForm(origin, () => this.#refresh())

@@ -11,6 +11,7 @@ import {
 import {
   ADDRESS_FIELDS,
   ADDRESS_NAMES,
+  AFTER_MOODLE_LINK,
   GUIDES,
   toolAddresses,
   unknownAddresses,
@@ -102,8 +103,9 @@ export function invitationForm(): HTMLElement {
     el(
       'p',
       {},
-      'Some platforms need only one link. In Moodle, enter it as “Tool URL” under “Manage tools”, and press “Add LTI Advantage”.',
+      'Some platforms register halab with one link. In Moodle, enter it as “Tool URL” under “Manage tools”, and press “Add LTI Advantage”.',
     ),
+    el('p', {}, AFTER_MOODLE_LINK),
   ]
   const form = trustForm(content, 'Create a link', async (trust) => {
     const { url, expiresAt } = await post<RegistrationLink>('/lti/invitations', trust)

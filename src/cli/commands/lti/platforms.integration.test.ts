@@ -1,8 +1,8 @@
 /** `halab lti` against a real server. */
 import { join } from 'node:path'
-import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { startFixture, type Fixture } from '../../../server/fakes.ts'
-import type { Platform } from '../../../wire/lti-api.ts'
+import type { KeyRotation, Platform } from '../../../wire/lti-api.ts'
 import { halab } from '../../testing/scripted-agent.ts'
 
 let fixture: Fixture
@@ -30,6 +30,33 @@ test('without a client id, it shows the values for each platform, or a link', as
   })
   const link = await lti('add --dynamic --shared-user')
   expect(link.stdout).toMatch(/^http:\S+\/lti\/register\?secret=\S{43}\n$/)
+  for (const text of [stdout, link.stderr])
+    expect(text).toMatch(/Tool configuration usage.*activity chooser/)
+})
+
+test('for a port that Moodle blocks, it says what to allow there', async () => {
+  await using other = await startFixture({ publicOrigin: 'https://127.0.0.1:8443' })
+  vi.stubEnv('HALAB_STATE', join(other.folder, 'state'))
+  onTestFinished(() => void vi.stubEnv('HALAB_STATE', join(fixture.folder, 'state')))
+  for (const words of ['add moodle', 'add --dynamic --shared-user'])
+    expect((await lti(words)).stderr).toContain('add 8443 to “cURL allowed ports list”')
+  expect((await lti('add canvas')).stderr).toBe('')
+})
+
+test('rotate-key publishes a second key, and with --now only a new one', async () => {
+  const published = async () =>
+    (JSON.parse((await fixture.ask('/lti/jwks')).text) as { keys: KeyRotation[] }).keys.map(
+      ({ kid }) => kid,
+    )
+  const [old] = await published()
+  const { kid, signsFrom } = JSON.parse((await lti('rotate-key --json')).stdout) as KeyRotation
+  expect(await published()).toEqual([old, kid])
+  expect((await lti('rotate-key')).stdout).toContain(
+    `${kid} is published, and signs from ${signsFrom}`,
+  )
+  const { stdout } = await lti('rotate-key --now')
+  const [only, ...others] = await published()
+  expect([stdout.includes(`new key ${only}`), only === kid, others]).toEqual([true, false, []])
 })
 
 test('a platform is added, listed and removed', async () => {

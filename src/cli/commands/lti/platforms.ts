@@ -11,6 +11,7 @@ import {
 } from '../../../wire/lti-api.ts'
 import {
   ADDRESS_NAMES,
+  AFTER_MOODLE_LINK,
   GUIDES,
   NEEDS_TLS,
   toolAddresses,
@@ -40,11 +41,12 @@ export async function addPlatform(options: AddOptions, io: Io): Promise<number> 
       hint: 'To allow only certain deployments, register the platform with --client-id.',
     })
   const server = await connectServer()
-  const { origin } = await server.get<LtiSetup>('/api/lti')
+  const { origin, moodleWarning } = await server.get<LtiSetup>('/api/lti')
   if (dynamic) await invite(server, { privateNetwork, sharedUser }, io)
   else if (clientId === undefined) showValues(origin, kind ? [kind] : PLATFORM_KINDS, io)
   else await register(server, { ...request, deployments }, io)
   if (origin.startsWith('http:')) note(io, NEEDS_TLS)
+  if (moodleWarning && (kind ?? 'moodle') === 'moodle') note(io, moodleWarning)
   return EXIT.done
 }
 
@@ -59,6 +61,7 @@ async function invite(server: ServerClient, trust: PlatformTrust, io: Io): Promi
     `Give this link only to the platform’s administrator. In Moodle, it is the “Tool URL” under “Manage tools”,
 followed by “Add LTI Advantage”. It works once, until ${day(link.expiresAt)}.`,
   )
+  note(io, AFTER_MOODLE_LINK)
 }
 
 async function register(server: ServerClient, request: object, io: Io): Promise<void> {

@@ -1,6 +1,6 @@
 /** The commands below `halab lti`: their arguments and options. A command's code is loaded when it runs. */
 import { Argument } from 'commander'
-import { PLATFORM_KINDS, type PlatformKind } from '../../../wire/lti-api.ts'
+import { PLATFORM_KINDS, type PlatformKind, type RotationRequest } from '../../../wire/lti-api.ts'
 import { type AddCommand, adderTo, type End, HELP_COMMAND } from '../../add-command.ts'
 import type { Io } from '../../io.ts'
 import type { AddOptions } from './platforms.ts'
@@ -12,6 +12,10 @@ Examples:
   halab lti add --dynamic        print a link with which Moodle registers itself
   halab lti add canvas           show the values to enter in Canvas
   halab lti add canvas https://school.instructure.com --client-id 10000000000042`
+
+const ROTATE_HELP = `
+The new key is published at once, and signs a day later, so platforms that keep a copy of halab's
+keys continue to work. Use --now if somebody else may have read halab.sqlite.`
 
 export function addLtiCommands(command: AddCommand, io: Io, end: End): void {
   const load = () => import('./platforms.ts')
@@ -47,4 +51,10 @@ export function addLtiCommands(command: AddCommand, io: Io, end: End): void {
       end(await (await load()).removePlatform(id, io))
     },
   )
+  add('rotate-key', 'replace the key with which halab signs for platforms')
+    .option('--now', 'withdraw the old key at once; platforms may refuse halab for a while')
+    .addHelpText('after', ROTATE_HELP)
+    .action(async (options: RotationRequest) => {
+      end(await (await import('./key.ts')).rotateKey(options, io))
+    })
 }

@@ -1,11 +1,11 @@
-/** A small learning platform on loopback, for tests. Its gradebook is as strict as Moodle's. */
-import { generateKeyPairSync, type KeyObject } from 'node:crypto'
-import { createRemoteJWKSet, exportJWK, jwtVerify, SignJWT, type JWTPayload } from 'jose'
+/** A small learning platform on loopback, for tests. It is as strict as Moodle, or as Canvas. */
+import { generateKeyPairSync, type KeyObject, randomUUID } from 'node:crypto'
+import { exportJWK, SignJWT, type JWTPayload } from 'jose'
 import { type Received, startReceiver } from '../../outbox/testing.ts'
 import { CLAIM, SCOPE } from '../names.ts'
-
-export const CLIENT_ID = 'client-1'
-export const ROLE = 'http://purl.imsglobal.org/vocab/lis/v2/membership'
+import { latestScore, newGradebook, type Score, TAKE_SCORE } from './gradebook.ts'
+import { type Product, type Reply, ROLE, RULES } from './rules.ts'
+import { CLIENT_ID, createToolTokens } from './tool-tokens.ts'
 
 export const newKey = () => generateKeyPairSync('rsa', { modulusLength: 2048 })
 export const KEY = newKey()
@@ -13,26 +13,18 @@ export const KEY = newKey()
 export const sign = (claims: JWTPayload, key: KeyObject = KEY.privateKey): Promise<string> =>
   new SignJWT(claims).setProtectedHeader({ alg: 'RS256', kid: 'k1' }).sign(key)
 
-export interface Score {
-  readonly userId: string
-  readonly scoreGiven: number
-  readonly scoreMaximum: number
-  readonly timestamp: string
-  readonly [other: string]: unknown
-}
-
 /** A status for the next score, or `lost`: the score is taken, but the answer does not arrive. */
 type Trouble = number | 'lost'
-type Reply = readonly [status: number, body?: unknown, headers?: Record<string, string>]
 
-/** `tool` is halab's origin. */
-export async function startPlatform(tool: string) {
-  const toolKeys = createRemoteJWKSet(new URL(`${tool}/lti/jwks`))
+/** `tool` is halab's origin, and `now` is the clock of the gradebook. */
+export async function startPlatform(tool: string, product: Product, now = Date.now) {
+  const toolTokens = createToolTokens(tool, product)
+  /** When each launch began that has not been used yet. */
+  const launches = new Map<string, number>()
   const state = {
     isDown: false,
     troubles: [] as Trouble[],
-    /** The scores that the gradebook has taken, in order. */
-    scores: [] as (Score & { readonly column: string })[],
+    ...newGradebook(),
     columns: [] as { readonly id: string }[],
     /** If set, this is the answer to each request for a learner's grade. */
     results: undefined as Reply | undefined,
@@ -42,27 +34,38 @@ export async function startPlatform(tool: string) {
     tokens: new Map<string, string>(),
     /** Replaces values of the configuration for dynamic registration. */
     configuration: {},
+    /** Where the platform offers halab after a dynamic registration. */
+    placements: [] as string[],
   }
 
   const grant = async ({ body }: Received): Promise<Reply> => {
     const form = new URLSearchParams(body)
-    const expected = { issuer: CLIENT_ID, subject: CLIENT_ID, audience: `${url}/token` }
-    const { payload } = await jwtVerify(form.get('client_assertion') ?? '', toolKeys, expected)
+    const payload = await toolTokens.read(form.get('client_assertion') ?? '', `${url}/token`)
+    if (payload?.sub !== CLIENT_ID) return [400]
     state.tokens.set(`Bearer ${payload.jti}`, form.get('scope') ?? '')
     return [200, { access_token: payload.jti, expires_in: 3600 }]
   }
-  const latest = (column: string, user: string | null) =>
-    state.scores.findLast((each) => each.column === column && each.userId === user)
+  const beginLaunch = () => {
+    const hint = randomUUID()
+    launches.set(hint, Date.now() + toolTokens.aheadMs)
+    return { iss: url, login_hint: 'u', lti_message_hint: hint }
+  }
+  /** Answers with the claims, which a test can change before it signs them. */
+  const authorize = (query: URLSearchParams): Reply => {
+    const hint = query.get('lti_message_hint') ?? ''
+    const ageMs = Date.now() + toolTokens.aheadMs - (launches.get(hint) ?? NaN)
+    launches.delete(hint)
+    const isRight =
+      ageMs < RULES[product].launchMs && query.get('redirect_uri') === `${tool}/lti/launch`
+    return isRight ? [200, usualClaims(url, query.get('nonce') ?? '')] : [400]
+  }
   const takeScore = ({ body, headers }: Received, column: string): Reply | undefined => {
     const trouble = state.troubles.shift()
     if (typeof trouble === 'number')
       return [trouble, {}, trouble === 429 ? { 'retry-after': '600' } : {}]
     if (headers['content-type'] !== 'application/vnd.ims.lis.v1.score+json') return [400]
-    const score = JSON.parse(body) as Score
-    const second = (of: Score | undefined) => of?.timestamp.slice(0, 19) ?? ''
-    if (second(score) <= second(latest(column, score.userId))) return [409]
-    state.scores.push({ ...score, column })
-    return trouble === 'lost' ? undefined : [200]
+    const refusal = TAKE_SCORE[product](state, { ...(JSON.parse(body) as Score), column }, now())
+    return refusal ?? (trouble === 'lost' ? undefined : [200])
   }
   const answer = async (request: Received): Promise<Reply | undefined> => {
     const { pathname, searchParams } = new URL(request.path, url)
@@ -72,12 +75,14 @@ export async function startPlatform(tool: string) {
     switch (`${request.method} ${service}`) {
       case 'GET /keys':
         return [200, { keys: [{ ...(await exportJWK(KEY.publicKey)), kid: 'k1' }] }]
+      case 'GET /auth':
+        return authorize(searchParams)
       case 'POST /token':
         return grant(request)
       case 'POST /scores':
         return searchParams.get('type_id') === '1' ? takeScore(request, column) : [404]
       case 'GET /results': {
-        const score = latest(column, searchParams.get('user_id'))
+        const score = latestScore(state, column, searchParams.get('user_id'))
         const { userId, scoreGiven: resultScore, scoreMaximum: resultMaximum } = score ?? {}
         return state.results ?? [200, score ? [{ userId, resultScore, resultMaximum }] : []]
       }
@@ -94,9 +99,10 @@ export async function startPlatform(tool: string) {
         return [200, { members: state.members[page] }, state.members[page + 1] ? { link } : {}]
       }
       case 'GET /configuration':
-        return [200, { ...configurationAt(url), ...state.configuration }]
+        return [200, { ...configurationAt(url, product), ...state.configuration }]
       case 'POST /register':
         if (request.headers.authorization !== 'Bearer once') return [401]
+        state.placements = placementsOf(request, product)
         return [200, { client_id: CLIENT_ID, [CLAIM.tool]: { deployment_id: 'd-1' } }]
       default:
         return [404]
@@ -107,7 +113,7 @@ export async function startPlatform(tool: string) {
     if (!reply) return response.destroy()
     return response.writeHead(reply[0], reply[2]).end(JSON.stringify(reply[1] ?? {}))
   })
-  return Object.assign(state, { url, received, toolKeys })
+  return Object.assign(state, { url, received, toolTokens, beginLaunch })
 }
 
 const NEEDS: Readonly<Record<string, string>> = {
@@ -115,10 +121,21 @@ const NEEDS: Readonly<Record<string, string>> = {
   ...{ '/columns': SCOPE.columns, '/members': SCOPE.members },
 }
 
-const configurationAt = (url: string) => ({
+const configurationAt = (url: string, product: Product) => ({
   ...{ issuer: url, authorization_endpoint: `${url}/auth`, token_endpoint: `${url}/token` },
   ...{ jwks_uri: `${url}/keys`, registration_endpoint: `${url}/register` },
+  [CLAIM.platform]: { product_family_code: product },
+  // Older versions of Canvas name this audience, but accept only the address for tokens.
+  ...(product === 'canvas' && { authorization_server: new URL(url).hostname }),
 })
+
+function placementsOf({ body }: Received, product: Product): string[] {
+  const described = JSON.parse(body) as Record<string, { messages: { placements?: string[] }[] }>
+  const unnamed = product === 'canvas' ? ['link_selection'] : []
+  return (described[CLAIM.tool]?.messages ?? [])
+    .flatMap(({ placements = unnamed }) => placements)
+    .map((name) => name.replace('https://canvas.instructure.com/lti/', ''))
+}
 
 /** The claims with which the learner Ann opens the lab `tour`. */
 export function usualClaims(url: string, nonce: string): JWTPayload {

@@ -8,7 +8,9 @@ import { checkoutDir } from '../../../paths.ts'
 import type { ClassListing } from '../../../wire/class-api.ts'
 import type { PlatformRequest } from '../../../wire/lti-api.ts'
 import { cookieOf, startFixture } from '../../fakes.ts'
-import { CLIENT_ID, sign, startPlatform, usualClaims } from './platform.ts'
+import { sign, startPlatform } from './platform.ts'
+import type { Product } from './rules.ts'
+import { CLIENT_ID } from './tool-tokens.ts'
 
 export const COURSE = [
   { id: 'start/welcome', lab: 'tour' },
@@ -24,9 +26,14 @@ export const registrationOf = (url: string): PlatformRequest => ({
 export const refusalIn = ({ text }: { readonly text: string }): string | undefined =>
   /Error code: <code>([a-z-]+)</.exec(text)?.[1]
 
+/** The value of a form's field on a page. */
+export const valueIn = ({ text }: { readonly text: string }, name: string): string =>
+  new RegExp(`name="${name}" value="([^"]+)"`).exec(text)?.[1] ?? ''
+
 /** With null, no platform is registered. */
 export async function startSchool(
   wanted: Partial<PlatformRequest> | null = { deployments: ['d-1'] },
+  product: Product = 'moodle',
 ) {
   const dist = await mkdtemp(join(tmpdir(), 'halab-lti-'))
   await writeFile(join(dist, 'course.json'), JSON.stringify(COURSE))
@@ -35,7 +42,7 @@ export async function startSchool(
     await fixture[Symbol.asyncDispose]()
     await rm(dist, { recursive: true })
   })
-  const lms = await startPlatform(fixture.origin)
+  const lms = await startPlatform(fixture.origin, product)
   const owner = await fixture.logIn()
   if (wanted)
     await fixture.api(owner, 'POST', '/api/lti/platforms', {
@@ -57,10 +64,12 @@ export async function startSchool(
       },
       body: String(new URLSearchParams(form)),
     })
+  /** Follows halab's redirect to the platform. */
+  const authorize = ({ headers }: Awaited<ReturnType<typeof send>>) => fetch(headers.location ?? '')
   const logIn = async () => {
-    const answer = await send('/lti/login', { iss: lms.url, login_hint: 'u' })
+    const answer = await send('/lti/login', lms.beginLaunch())
     const query = new URL(answer.headers.location ?? '').searchParams
-    const claims = usualClaims(lms.url, query.get('nonce') ?? '')
+    const claims = (await (await authorize(answer)).json()) as JWTPayload
     return { state: query.get('state') ?? '', cookie: cookieOf(answer), claims }
   }
   const finish = async (login: { state: string; cookie: string }, token: string) => {
@@ -69,7 +78,7 @@ export async function startSchool(
     return { ...answer, refusal: refusalIn(answer), session: session?.split(';')[0] ?? '' }
   }
   return {
-    ...{ fixture, lms, owner, send, logIn, finish },
+    ...{ fixture, lms, owner, send, authorize, logIn, finish },
     /** A whole launch, with the usual claims except these. */
     launch: async (claims: JWTPayload = {}) => {
       const login = await logIn()
