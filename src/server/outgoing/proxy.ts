@@ -30,7 +30,7 @@ export async function dispatcherFor(url: URL, lookup?: LookupFunction): Promise<
     ...{ ...direct, httpProxy: proxy.href, httpsProxy: proxy.href, proxyTunnel: true },
     clientFactory(origin, options) {
       const pool = new Pool(origin, options)
-      const open = pool.connect.bind(pool) as OpenTunnel
+      const open: OpenTunnel = pool.connect.bind(pool)
       const connect: OpenTunnel = async (tunnel) =>
         openTunnel(open, lookup ? await pinned(tunnel, url, lookup) : tunnel, url)
       return Object.assign(pool, { connect })
