@@ -17,6 +17,7 @@ import { followLabs } from './following/index.ts'
 import { pagesOf } from './lessons.ts'
 import { SERVER_LIMITS } from './limits.ts'
 import { listen } from './listen.ts'
+import { maxClassesFrom } from './lti/class-limit.ts'
 import { createLti } from './lti/index.ts'
 import { createMetrics } from './metrics.ts'
 import { createOutbox } from './outbox/index.ts'
@@ -102,7 +103,7 @@ export async function poolSizeHere(): Promise<number> {
 
 /**
  * Starts the server, and resolves once it answers all requests. Throws `no-site`, `port-in-use`, `cannot-listen`,
- * `insecure-host`.
+ * `insecure-host`, `bad-max-classes`.
  */
 export async function startServer(options: ServerOptions = {}): Promise<RunningServer> {
   const { host, onProgress, root = options.course ?? checkoutDir, state = stateDir() } = options
@@ -113,6 +114,7 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
     host,
     options.publicOrigin ?? process.env['HALAB_PUBLIC_ORIGIN'],
   )
+  const maxClasses = maxClassesFrom(process.env['HALAB_LTI_MAX_CLASSES'])
   const closing = new AbortController()
   const hasClass = () => classParts.classes.openClasses().length > 0
   const source = options.ownSeat?.programs
@@ -215,7 +217,17 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
   const logOut = (person: string) => {
     for (const session of sessions.endAllOf(person)) sockets.endSession(session)
   }
-  const lti = createLti({ ...classParts, root, origin, store, course, outbox, now, logOut })
+  const lti = createLti({
+    ...classParts,
+    root,
+    origin,
+    store,
+    course,
+    outbox,
+    now,
+    logOut,
+    maxClasses,
+  })
   // After all listeners of the outbox exist, because they must hear of the first score.
   const following = followLabs({ ...classParts, state, store, runs, labOwners, progressOf, warn })
   const context: ServerContext = {

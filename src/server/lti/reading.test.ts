@@ -11,7 +11,8 @@ import { CLAIM } from './names.ts'
 import { pageHtml } from './page-frame.ts'
 import { ownWindowPage, refusalPage } from './pages.ts'
 import { platformOf } from './platforms.ts'
-import { callPlatform, isPrivate, quote, readAnswer } from './requests.ts'
+import { isPrivate } from './private-addresses.ts'
+import { callPlatform, quote, readAnswer } from './requests.ts'
 import { usualClaims } from './testing/platform.ts'
 
 const RUNS = { numRuns: 300 }
@@ -102,4 +103,18 @@ test('a platform’s addresses follow from its kind, and those that cannot are a
   expect(() => platformOf({ ...given, kind: 'blackboard' })).toThrow(
     'missing: Keyset URL (--jwks-url), Deployment ID (--deployment)',
   )
+})
+
+test.each([
+  ['school.instructure.com', ''],
+  ['school.test.instructure.com', '.test'],
+  ['School.Beta.instructure.com/', '.beta'],
+  ['test.instructure.com', ''],
+  ['school.test.instructure.com.example', ''],
+])('Canvas at %s has the issuer and the keys of its own instance', (host, stage) => {
+  expect(platformOf({ kind: 'canvas', url: `https://${host}`, clientId: 'c' })).toMatchObject({
+    issuer: `https://canvas${stage}.instructure.com`,
+    authUrl: `https://sso${stage}.canvaslms.com/api/lti/authorize_redirect`,
+    jwksUrl: `https://sso${stage}.canvaslms.com/api/lti/security/jwks`,
+  })
 })
