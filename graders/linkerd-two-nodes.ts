@@ -8,6 +8,7 @@ import {
   counted,
   defineGrader,
   fail,
+  nodeCordoned,
   number,
   pass,
   seconds,
@@ -178,6 +179,14 @@ async function cured(context: GraderContext): Promise<Verdict> {
         `The strategy of linkerd-${component} lets an update remove no Pod before a new one is ready, and no node is free for a new one. Let it remove one Pod first.`,
       )
   }
+  const cordoned = ['w-1', 'w-2'].find(
+    (node) => nodeCordoned(context.history, node).holding.at(-1)?.to === Infinity,
+  )
+  if (cordoned)
+    return fail(
+      'node-cordoned',
+      `${cordoned} is cordoned, so an update could not replace the Pods there. Uncordon it.`,
+    )
   const ignores = whoIgnores(context, CONFIGURATIONS)
   if (ignores) return ignores
   const budgets = await oneMayGo(context, REPLICAS_MIN)

@@ -18,7 +18,6 @@ it.each([
 
 it('treats a member that was stopped by a signal as lost', async () => {
   const log = createEvidenceLog()
-  for (const node of ['cp-2', 'cp-3']) log.start(500, `${node}/etcd`, 1)
   for (const component of ['etcd', 'kube-apiserver', 'kube-controller-manager'])
     log.start(500, `cp-1/${component}`, 1)
   log.lease(600, 'kube-controller-manager', 'cp-1_a')

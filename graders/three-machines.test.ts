@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { createEvidenceLog } from '../src/grading/evidence-log.fixture.ts'
-import type { LiveQuery } from '../src/grading/index.ts'
+import type { Interval, LiveQuery } from '../src/grading/index.ts'
 import { judged } from '../src/grading/judged.fixture.ts'
 import { grader as external } from './three-machines-external-etcd.ts'
 import { grader as stacked } from './three-machines.ts'
@@ -27,6 +27,7 @@ function lab(etcd: 'stacked' | 'external' = 'stacked') {
   const topology = { controlPlanes: 3, workers: 1, etcd, balancers: 1 } as const
   const note = (ms: number, topic: string, values = {}) =>
     log.write(ms, { kind: 'note', topic, text: '', values })
+  const sightings = new Map<string, Interval>()
   log.ready(1000)
   return {
     ...{ log, world, note },
@@ -39,7 +40,10 @@ function lab(etcd: 'stacked' | 'external' = 'stacked') {
     },
     says: (task: string) =>
       judged(etcd === 'stacked' ? stacked : external, task, {
-        ...{ history: { ...log.history, machines: () => MACHINES }, query, topology },
+        history: { ...log.history, machines: () => MACHINES },
+        query,
+        topology,
+        sightings,
       }),
   }
 }
@@ -71,6 +75,8 @@ it('wants a balancer that listens, and checks all three machines', async () => {
   world.exitCode = 1
   expect(await says('balancer')).toBe('fail not-listening')
   world.exitCode = 0
+  expect(await says('balancer')).toBe('fail settling')
+  log.start(6000, 'w-1/kubelet', 6)
   expect(await says('balancer')).toBe('pass ok')
 })
 

@@ -8,7 +8,11 @@ import {
   pass,
   unanswered,
 } from '../../src/grading/index.ts'
-import { hasReached, isRunning } from './looks.ts'
+import { hasReached, isRunning, reachedAt } from './looks.ts'
+
+const ENDPOINT = 'lb:6443'
+/** After a first connection, the recorder sees within this time which backend the frontend uses, in ms. */
+const SETTLED_MS = 3_000
 
 export async function balancerForwards(context: GraderContext): Promise<Verdict> {
   const { history } = context
@@ -19,7 +23,7 @@ export async function balancerForwards(context: GraderContext): Promise<Verdict>
   const evidence = servers.flatMap((each) => each.evidence)
   const missing = CONTROL_PLANES.filter((node) => !servers.some(({ server }) => server === node))
   if (missing.length > 0) {
-    const message = `HAProxy has no server for ${listed(missing)}. List all three machines, and reload it.`
+    const message = `HAProxy has no server for ${listed(missing)} in the backend that it uses. List all three machines there, and reload it.`
     return fail('servers-missing', message, evidence)
   }
   const unchecked = servers.filter(({ check }) => check === 'none').map(({ server }) => server)
@@ -27,12 +31,17 @@ export async function balancerForwards(context: GraderContext): Promise<Verdict>
     const message = `HAProxy does not check the health of ${listed(unchecked)}, so it would send clients to a machine that is off. Add health checks.`
     return fail('no-health-checks', message, evidence)
   }
-  const reached = await hasReached(context, 'workstation', 'lb:6443')
+  const reached = await hasReached(context, 'workstation', ENDPOINT)
   if (!reached.ok) return unanswered(reached)
-  return reached.value
-    ? pass('HAProxy listens at lb:6443, and checks all three machines.', evidence)
-    : fail(
-        'not-listening',
-        'HAProxy is running, but lb:6443 refuses connections. Bind its frontend to port 6443.',
+  if (!reached.value)
+    return fail(
+      'not-listening',
+      'HAProxy is running, but lb:6443 refuses connections. Bind its frontend to port 6443.',
+    )
+  return context.now() - reachedAt(context, 'workstation', ENDPOINT) < SETTLED_MS
+    ? fail(
+        'settling',
+        'HAProxy listens at lb:6443. Wait a moment: the lab is looking where a connection goes.',
       )
+    : pass('HAProxy listens at lb:6443, and checks all three machines.', evidence)
 }

@@ -36,13 +36,20 @@ export function readinessOf(history: History, node: string): string | undefined 
   return ready === 'absent' ? undefined : ready
 }
 
+const keyOf = (node: string, address: string): string => `${node} reached ${address}`
+
+/** When `hasReached` first succeeded, in ms; `Infinity` before that. */
+export function reachedAt({ sightings }: GraderContext, node: string, address: string): number {
+  return sightings.get(keyOf(node, address))?.to ?? Infinity
+}
+
 /** Whether `node` has been able to connect to `address`. A success is remembered, because each attempt starts a process. */
 export async function hasReached(
   { query, sightings, now }: GraderContext,
   node: string,
   address: string,
 ): Promise<Observed<boolean>> {
-  const key = `${node} reached ${address}`
+  const key = keyOf(node, address)
   if (sightings.has(key)) return { ok: true, value: true }
   const from = now()
   const ran = await query.exec(node, [

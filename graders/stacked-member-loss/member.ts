@@ -17,6 +17,7 @@ import {
   judge,
   leaderships,
   listed,
+  lostLease,
   memberUp,
   overlaps,
   pass,
@@ -26,6 +27,7 @@ import {
 
 export const MANAGER = 'kube-controller-manager'
 const CONTROL_PLANES = ['cp-1', 'cp-2', 'cp-3'] as const
+const COMPONENTS = ['etcd', 'kube-apiserver', 'kube-scheduler', MANAGER]
 const BALANCER = 'lb-1'
 /** How long the member must be stopped, in ms. After a crash, the kubelet restarts it within a second or two. */
 const AWAY_MS = 5_000
@@ -139,15 +141,20 @@ export function memberStopped(context: GraderContext): Verdict {
       )
 }
 
-/** Names another member, or the API server of the same node, if it was stopped during the first seconds of the loss. */
-function alsoStopped({ history }: GraderContext, { node, from }: Loss): string | undefined {
-  const isStopped = (on: string, component: string): boolean =>
-    componentDown(history, on, component).holding.some((down) =>
-      overlaps(down, { from, to: from + AWAY_MS }),
-    )
-  if (isStopped(node, 'kube-apiserver')) return 'the API server there'
-  const other = CONTROL_PLANES.find((each) => each !== node && isStopped(each, 'etcd'))
-  return other && `etcd on ${other}`
+/**
+ * Names another component of the control plane that was stopped when the loss had lasted long enough. A leader that has
+ * given up its lease was not stopped by the learner.
+ */
+function alsoStopped({ history }: GraderContext, loss: Loss): string | undefined {
+  const ms = loss.from + AWAY_MS
+  const stopped = CONTROL_PLANES.flatMap((node) =>
+    COMPONENTS.filter((component) => node !== loss.node || component !== 'etcd').flatMap(
+      (component) =>
+        history.processes({ node, component }).findLast(({ startMs }) => (startMs ?? 0) <= ms) ??
+        [],
+    ),
+  ).find((run) => (run.exitMs ?? Infinity) <= ms && !lostLease(run))
+  return stopped && `${stopped.component} on ${stopped.node}`
 }
 
 /** During the loss the API server must become unready and leave the rotation, while its process keeps running. */

@@ -141,6 +141,9 @@ export const lab = defineLab({
         'all-at-once': [
           'An update that removes both Pods is an outage. Use the strategy RollingUpdate with maxUnavailable: 1.',
         ],
+        'node-cordoned': [
+          'kubectl get nodes shows SchedulingDisabled for that node. Run kubectl uncordon with its name.',
+        ],
         '*': [
           'kubectl -n linkerd scale deployment linkerd-identity linkerd-destination linkerd-proxy-injector --replicas=2',
         ],

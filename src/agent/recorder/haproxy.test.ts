@@ -30,6 +30,17 @@ test('a complete table is read, even if it has no servers', async () => {
   expect(await askHaproxy(await answering(`${HEAD}\n`), cluster)).toEqual([])
 })
 
+test('a backend to which no client has come does not count beside one that is in use', async () => {
+  const servers = async (clients: number): Promise<string[]> => {
+    const all = 'all,cp-1,UP,0\nall,cp-2,UP,0\nall,BACKEND,UP,0\n'
+    const first = `first,cp-1,UP,0\nfirst,BACKEND,UP,${clients}\n`
+    const node = await answering(`# pxname,svname,status,stot\n${all}${first}\n`)
+    return (await askHaproxy(node, cluster)).map(({ server }) => server)
+  }
+  expect(await servers(0)).toEqual(['cp-1', 'cp-2'])
+  expect(await servers(1)).toEqual(['cp-1'])
+})
+
 test('a table that is cut off is refused, so its missing servers do not count as removed', async () => {
   for (let length = 0; length < TABLE.length; length++) {
     const node = await answering(TABLE.slice(0, length))

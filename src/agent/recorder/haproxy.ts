@@ -12,23 +12,34 @@ interface Row {
   column(name: string): string
 }
 
-/** Returns the lines about API servers. HAProxy may also balance an application, which has probes of its own. */
+/**
+ * Returns the lines about API servers. HAProxy may also balance an application, which has probes of its own. Once a
+ * backend of API servers has had a client, those that have had none are left out, because no frontend leads to them.
+ */
 async function apiServers(node: Node, cluster: Cluster): Promise<Row[]> {
-  const table = await ask(node.path(HAPROXY_SOCKET), 'show stat -1 4 -1')
+  // 6 selects backends and servers.
+  const table = await ask(node.path(HAPROXY_SOCKET), 'show stat -1 6 -1')
   const [head = '', ...lines] = table.split('\n')
   const columns = head.replace(/^# /, '').split(',')
   // Identify a server by its address, because the configuration may give it any name.
   const names = new Map(
     [...cluster.nodes.values()].map(({ name, address }) => [`${address}:${PORTS.api}`, name]),
   )
-  return lines
+  const rows = lines
     .filter((line) => line.includes(','))
     .map((line) => {
       const values = line.split(',')
       const column = (name: string) => values[columns.indexOf(name)] ?? ''
       return { name: names.get(column('addr')) ?? column('svname'), column }
     })
-    .filter(({ name }) => /^cp-\d+$/.test(name))
+  const servers = rows.filter(({ name }) => /^cp-\d+$/.test(name))
+  const used = new Set(
+    rows
+      .filter((row) => row.name === 'BACKEND' && Number(row.column('stot')) > 0)
+      .map((row) => row.column('pxname')),
+  )
+  const inUse = servers.filter((row) => used.has(row.column('pxname')))
+  return inUse.length > 0 ? inUse : servers
 }
 
 /** Returns the API servers that have passed their last health check, as `backend/server`. */
@@ -61,7 +72,7 @@ export async function askHaproxy(node: Node, cluster: Cluster): Promise<Balancer
       ...checkOf(row.column('status'), row.column('check_status')),
     },
   }))
-  // A server may also be listed in a backend that is no longer used. The entry with the most sessions counts.
+  // A server may also be listed in several backends. The entry with the most sessions counts.
   const inUse = new Map(
     servers.sort((a, b) => a.sessions - b.sessions).map(({ seen }) => [seen.server, seen]),
   )
