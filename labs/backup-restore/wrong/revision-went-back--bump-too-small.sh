@@ -28,6 +28,7 @@ for c in kube-apiserver etcd; do
 done
 for n in $nodes; do ssh $n 'mv /var/lib/etcd/member /root/member-old && mv /root/staged/member /var/lib/etcd/'; done
 for n in $nodes; do ssh $n mv /root/etcd.yaml /etc/kubernetes/manifests/; done
+# shellcheck disable=SC2034 # The variable only counts.
 for i in $(seq 10); do ssh cp-1 etcdctl endpoint health --cluster && break; sleep 2; done
 for n in $nodes; do ssh $n mv /root/kube-apiserver.yaml /etc/kubernetes/manifests/; done
 for n in $nodes; do for c in kube-controller-manager kube-scheduler; do lab kill $n/$c || true; done; done

@@ -8,4 +8,5 @@ ssh w-2 kill -KILL "$pid"
 for i in $(seq 20); do new=$(ssh w-2 pgrep -o halab-web) && [ "$new" != "$pid" ] && break; sleep 1; done
 sleep 8
 lab power-off w-1
+# shellcheck disable=SC2034 # The variable only counts.
 for i in $(seq 25); do curl -s -m 1 http://w-2:30080/ || echo no answer; sleep 1; done

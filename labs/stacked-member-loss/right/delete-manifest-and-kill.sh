@@ -8,6 +8,7 @@ ssh "$node" rm /etc/kubernetes/manifests/etcd.yaml
 lab kill "$node/etcd" || true
 for i in $(seq 20); do ssh "$node" pgrep -x etcd >/dev/null || break; sleep 1; done
 sleep 42
+# shellcheck disable=SC2034 # The variable only counts.
 for i in $(seq 6); do new=$(holder) && [ "$new" != "$old" ] && break; sleep 2; done
 ssh "$node" 'cat > /root/new.yaml && mv /root/new.yaml /etc/kubernetes/manifests/etcd-member.yaml' < ~/etcd.yaml
 end=$((SECONDS + 45))

@@ -6,6 +6,7 @@
   lab nodes --json | jq -r '.[] | select(.name | test("^cp-")) | "    server master\(.name[3:]) \(.address):6443 check check-ssl verify none inter 1s fall 2 rise 1 on-marked-down shutdown-sessions"'
 } | ssh lb-1 'cat >>/etc/haproxy/haproxy.cfg && systemctl enable haproxy && systemctl restart haproxy'
 version=$(ssh cp-1 kubeadm version -o short)
+# shellcheck disable=SC2087 # The workstation fills in the version.
 ssh cp-1 'cat >cluster.yaml' <<END
 apiVersion: kubeadm.k8s.io/v1beta4
 kind: ClusterConfiguration
