@@ -16,5 +16,6 @@ backend api-servers
     server cp-3 cp-3:6443
 
 backend first-server
-    server cp-1 cp-1:6443
+    server cp-1 cp-1:6443 check
 END
+sleep 2 # Until the recorder has seen both backends.
