@@ -18,6 +18,7 @@ test.afterAll(() => school.stop())
 
 test('the dialog says who is left out, and saves the file that the command writes', async ({
   page,
+  complaints,
 }) => {
   await page.goto(await school.link('/class/'))
   await expect(page.locator('.opening-form')).toBeVisible()
@@ -36,9 +37,14 @@ test('the dialog says who is left out, and saves the file that the command write
   await expect(dialog).toContainText('Left out: Ben. Self-reported results do not count')
   await dialog.getByLabel('Lab', { exact: true }).selectOption('etcd-quorum')
   await dialog.getByLabel('Title of the column').fill('Quorum (1234)')
+  await page.keyboard.press('Tab')
+  await expect(dialog).toContainText('The points of “Quorum (1234)” in Canvas are not known')
+  await expect.poll(() => complaints.join()).toContain('status of 400')
   await dialog.getByLabel('Maximum grade').fill('10')
   await dialog.getByLabel('Count self-reported results').check()
   await expect(dialog).toContainText('The file has the results of 2 people in 1 lab.')
+  // The browser has reported the refused request in its console.
+  complaints.splice(0)
   for (const width of [1440, 390]) {
     await page.setViewportSize({ width, height: 900 })
     expect(await dialog.evaluate((it) => it.scrollWidth - it.clientWidth)).toBeLessThanOrEqual(0)

@@ -59,7 +59,7 @@ test('a saved recording can be played from a file, and an invalid file is refuse
   const packed = await readFile(FAILOVER)
   for (const [buffer, words] of [
     [Buffer.from('<!doctype html>\n'), /not a recording of a lab: line 1/],
-    [packed.subarray(0, packed.length / 2), /damaged/],
+    [packed.subarray(0, packed.length / 2), /is damaged, and cannot be unpacked\. Download/],
   ] as const) {
     await file.setInputFiles({ name: 'other.jsonl', mimeType: 'text/plain', buffer })
     await expect(page.getByRole('alert')).toHaveText(words)

@@ -46,7 +46,10 @@ async function unpacked(file: Blob, name: string): Promise<Blob> {
   const next = () =>
     reader.read().catch((cause: unknown) => {
       const hint = 'Download or copy the file again.'
-      throw new HalabError('bad-recording', `${name} cannot be unpacked.`, { hint, cause })
+      throw new HalabError('bad-recording', `${name} is damaged, and cannot be unpacked.`, {
+        hint,
+        cause,
+      })
     })
   const parts: Uint8Array<ArrayBuffer>[] = []
   let bytes = 0

@@ -56,6 +56,20 @@ test('the gradebook of a class is saved, and those who are left out are listed',
   expect((await stat(out)).mode & 0o777).toBe(0o600)
 })
 
+test('the results of a release whose submissions had no `origin` are read whole', async () => {
+  const earlier = join(import.meta.dirname, 'fixtures/grades-1.json')
+  const { stdout, stderr } = await exported(
+    '--from',
+    earlier,
+    '--roster',
+    roster,
+    '--format',
+    'canvas',
+  )
+  expect(stdout).toContain('Ann Hill,,32,ann@example.org,,1\r\n')
+  expect(stderr).toMatch(/^Left out: hillben\./)
+})
+
 test('graded submissions of several labs become one file for Moodle', async () => {
   const tour = reportText(
     'tour',

@@ -93,7 +93,7 @@ class ReplayPage extends HTMLElement {
       if (signal.aborted) return
       stage.replaceChildren()
       const { message, hint } = errorBody(error)
-      setText(problem, [message, hint].filter(Boolean).join('. '))
+      setText(problem, hint ? `${message.replace(/\.$/, '')}. ${hint}` : message)
     }
   }
 
