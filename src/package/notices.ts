@@ -21,12 +21,15 @@ const BROUGHT_IN = [
 ]
 /** Matches an import of a package; the group is the package's name. */
 const IMPORT = /\b(?:from |import[ (])'((?:@[\w-]+\/)?\w[\w-]*)(?:\/[^']*)?'/g
+/** Nothing of such an import is in the site, and the package may have only types. */
+const TYPE_IMPORT = /^import type [^']+'[^']+'/gm
 
 /** Returns the text of the notices. Throws `no-licence` if a package names no licence. */
 export function notices(): string {
   const imported = sourcesIn('src/site')
     .filter((file) => /\.(ts|astro)$/.test(file))
-    .flatMap((file) => [...readFileSync(join(checkoutDir, file), 'utf8').matchAll(IMPORT)])
+    .map((file) => readFileSync(join(checkoutDir, file), 'utf8').replace(TYPE_IMPORT, ''))
+    .flatMap((source) => [...source.matchAll(IMPORT)])
     .flatMap(([, name]) => name ?? [])
   const names = [...new Set([...BROUGHT_IN, ...imported])].sort()
   const head = "halab's pages in dist/ contain, or were built with, the following software.\n"
