@@ -16,6 +16,7 @@ import {
 import { oneMayGo } from './linkerd/budgets.ts'
 import {
   COMPONENTS,
+  type ControlPlane,
   INJECTOR,
   NAMESPACE,
   askControlPlane,
@@ -166,27 +167,8 @@ async function cured(context: GraderContext): Promise<Verdict> {
       `The rollout of linkerd-${component} is not finished: it has ready Pods on ${counted(nodesOf(pods).size, 'node')}.`,
     )
   }
-  for (const [component, deployment] of found.deployments) {
-    const missing = mayBeMissing(deployment)
-    if (missing >= (deployment.spec.replicas ?? 1))
-      return fail(
-        'all-at-once',
-        `The strategy of linkerd-${component} lets an update remove all its Pods at the same time. Let it remove one at a time.`,
-      )
-    if (missing === 0 && !hasRoomToSurge(deployment, context.topology.workers))
-      return fail(
-        'update-blocked',
-        `The strategy of linkerd-${component} lets an update remove no Pod before a new one is ready, and no node is free for a new one. Let it remove one Pod first.`,
-      )
-  }
-  const cordoned = ['w-1', 'w-2'].find(
-    (node) => nodeCordoned(context.history, node).holding.at(-1)?.to === Infinity,
-  )
-  if (cordoned)
-    return fail(
-      'node-cordoned',
-      `${cordoned} is cordoned, so an update could not replace the Pods there. Uncordon it.`,
-    )
+  const unsafe = whyNotUpdatable(context, found)
+  if (unsafe) return unsafe
   const ignores = whoIgnores(context, CONFIGURATIONS)
   if (ignores) return ignores
   const budgets = await oneMayGo(context, REPLICAS_MIN)
@@ -195,4 +177,33 @@ async function cured(context: GraderContext): Promise<Verdict> {
     `All Pods of ${COMPONENTS.join(', ')} are ready and on different nodes. The components can be updated, and a drain can evict their Pods.`,
     linesOf(context.history),
   )
+}
+
+/** A `fail` if the next update would be blocked, or would remove all Pods of a component. */
+function whyNotUpdatable(
+  { history, topology }: GraderContext,
+  { deployments }: ControlPlane,
+): Verdict | null {
+  for (const [component, deployment] of deployments) {
+    const missing = mayBeMissing(deployment)
+    if (missing >= (deployment.spec.replicas ?? 1))
+      return fail(
+        'all-at-once',
+        `The strategy of linkerd-${component} lets an update remove all its Pods at the same time. Let it remove one at a time.`,
+      )
+    if (missing === 0 && !hasRoomToSurge(deployment, topology.workers))
+      return fail(
+        'update-blocked',
+        `The strategy of linkerd-${component} lets an update remove no Pod before a new one is ready, and no node is free for a new one. Let it remove one Pod first.`,
+      )
+  }
+  const cordoned = ['w-1', 'w-2'].find(
+    (node) => nodeCordoned(history, node).holding.at(-1)?.to === Infinity,
+  )
+  if (cordoned)
+    return fail(
+      'node-cordoned',
+      `${cordoned} is cordoned, so an update could not replace the Pods there. Uncordon it.`,
+    )
+  return null
 }

@@ -7,6 +7,12 @@ export function counted(n: number, noun: string, plural = `${noun}s`): string {
   return `${n} ${n === 1 ? noun : plural}`
 }
 
+/** The first few of many names: `Ann, Ben, Zoë, Ivo, Kofi and 3 more`. */
+export function someOf(names: readonly string[], shown = 5): string {
+  const more = names.length - shown
+  return names.slice(0, shown).join(', ') + (more > 0 ? ` and ${more} more` : '')
+}
+
 /** Whole minutes since an ISO time; 0 if the clock of this machine is behind that of the server. */
 export function minutesSince(iso: string, nowMs: number): number {
   return Math.max(0, Math.floor((nowMs - Date.parse(iso)) / MINUTE_MS))

@@ -1,13 +1,12 @@
 /** Finds the submissions in the paths that a user has named. If it is unclear who is one learner, it stops. */
 import { dirname, join } from 'node:path'
 import { HalabError } from '../errors.ts'
-import { counted } from '../words.ts'
+import { counted, someOf } from '../words.ts'
 import { type Entry, entriesOf, entryAt } from './entry.ts'
 import { isMainScriptName, isManifestName, isTeachersName } from './file-names.ts'
 import { isGradescopeList } from './gradescope.ts'
 import { type Reading, readingOf, type Source } from './layout.ts'
 import { GRADE_LIMITS } from './limits.ts'
-import { listed } from './listed.ts'
 import { lmsNameOf, lmsNamesOf } from './lms-names.ts'
 import { type Found, type Placed, type Submission, submissionsAmong } from './owners.ts'
 import { isZip, openZip } from './zip.ts'
@@ -163,7 +162,7 @@ const readingIn = (group: Opened): Promise<Reading> => readingOf(entriesIn(group
 
 function unclear(folder: Opened, doubt: string): HalabError {
   const names = entriesIn(folder).map(({ name }) => name)
-  const each = `${counted(names.length, 'submission')} (${listed(names)})`
+  const each = `${counted(names.length, 'submission')} (${someOf(names)})`
   const message = `It is unclear whose work ${folder.path} is: ${doubt}`
   return new HalabError('unclear-work', message, {
     hint: `Add --each for ${each}, or --one for a single one. --list shows the result without starting a lab.`,

@@ -1,4 +1,5 @@
 /** Decides whether a folder without a platform's names is the work of one learner, or has one in each entry. */
+import { someOf } from '../words.ts'
 import { type Entry, entriesOf, type FileEntry } from './entry.ts'
 import {
   isAnswersName,
@@ -10,7 +11,6 @@ import {
   isScriptName,
 } from './file-names.ts'
 import { GRADE_LIMITS } from './limits.ts'
-import { listed } from './listed.ts'
 import { objectNamesIn } from './manifest-text.ts'
 import { mentionsIn, namesFile, namesFolder } from './script-paths.ts'
 import { isZip } from './zip.ts'
@@ -46,7 +46,7 @@ const isFile = ({ entry }: Candidate): boolean => entry.kind === 'file'
 const isPlainFile = (each: Candidate): boolean => isFile(each) && !isZip(each.entry)
 const isScript = (each: Candidate): boolean => isFile(each) && isScriptName(each.entry.name)
 const isPart = ({ entry }: Candidate): boolean => isPartName(entry.name)
-const namesOf = (all: readonly Candidate[]): string => listed(all.map(({ entry }) => entry.name))
+const namesOf = (all: readonly Candidate[]): string => someOf(all.map(({ entry }) => entry.name))
 
 /** A teacher's `solution.sh` may lie beside the work of learners. One more file is a draft or a recording. */
 function besideHead(head: Entry, running: readonly Candidate[]): Reading {

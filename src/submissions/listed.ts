@@ -1,9 +1,5 @@
-/** The first few of many names, for a message. */
-export function listed(names: readonly string[]): string {
-  const shown = names.slice(0, 5)
-  const more = names.length - shown.length
-  return shown.join(', ') + (more > 0 ? ` and ${more} more` : '')
-}
+import { someOf } from '../words.ts'
 
+/** The first few paths of these files, for a message. */
 export const pathsOf = (files: readonly { readonly path: string }[]): string =>
-  listed(files.map(({ path }) => path))
+  someOf(files.map(({ path }) => path))

@@ -51,7 +51,7 @@ async function startMachine() {
     async archive(run: RunSummary, ...scores: readonly number[]) {
       const archive = join(state, 'runs', run.name)
       await mkdir(archive, { recursive: true })
-      // Opened anew each time, as by a relay that was killed.
+      // Reopen the archive for each score, as a new relay does after a crash.
       for (const score of scores) {
         await using files = openRunArchive(archive)
         files.keepRun(run)

@@ -2,10 +2,11 @@
 import { csvOf } from '../../../csv.ts'
 import { HalabError } from '../../../errors.ts'
 import type { RosterPerson } from '../../../wire/class-api.ts'
+import { someOf } from '../../../words.ts'
 import type { FormatFor } from './format.ts'
 import { isSelfReported, resultIn, type Table } from './sheet.ts'
 import { plainTitle } from './table.ts'
-import { emptyCells, fragileNumbers, notScaled, someOf } from './warnings.ts'
+import { emptyCells, fragileNumbers, notScaled } from './warnings.ts'
 
 const HEADER = ['Student', 'ID', 'SIS User ID', 'SIS Login ID', 'Section']
 /** Canvas takes a line whose first cell has these words for the maximum of each assignment that it creates. */

@@ -12,6 +12,4 @@ export const GRADEBOOK_LIMITS = {
   partDigits: 5,
   /** How many words of a name are searched. The work grows with the cube of this number. */
   searchedWords: 24,
-  /** How many names a warning lists. */
-  namesInWarning: 5,
 } as const

@@ -1,13 +1,7 @@
 /** Warnings that are the same for Moodle and Canvas. */
+import { someOf } from '../../../words.ts'
 import { GRADEBOOK_LIMITS } from './limits.ts'
 import type { Table } from './sheet.ts'
-
-/** `Ann, Ben, Zoë, Ivo, Kofi and 3 more` */
-export function someOf(names: readonly string[]): string {
-  const shown = names.slice(0, GRADEBOOK_LIMITS.namesInWarning).join(', ')
-  const more = names.length - GRADEBOOK_LIMITS.namesInWarning
-  return more > 0 ? `${shown} and ${more} more` : shown
-}
 
 /** Neither importer scales a grade: 3 of 5 points become 3 of 100 if the platform has that maximum. */
 export function notScaled({ columns }: Table, platform: string): readonly string[] {
