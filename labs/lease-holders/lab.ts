@@ -55,7 +55,8 @@ export const lab = defineLab({
     },
     {
       id: 'move-the-lease',
-      title: 'End the leading scheduler without restarting a machine, so that its lease moves',
+      title:
+        "Make the scheduler's lease move without a freeze, a network cut or a restart of a machine",
       points: 2,
       kind: 'do',
       hints: {
