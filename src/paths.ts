@@ -57,3 +57,6 @@ export const checkoutDir = fileURLToPath(new URL('..', import.meta.url)).replace
  * lock file. The script `halab` makes the same test.
  */
 export const isPackage = !existsSync(join(checkoutDir, 'package-lock.json'))
+
+/** Whether this program runs in the container that has all of halab. The `Dockerfile` sets this variable. */
+export const isInContainer = (env = process.env): boolean => env['HALAB_IN_CONTAINER'] === '1'

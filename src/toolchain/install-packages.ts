@@ -88,6 +88,10 @@ function report(missing: readonly SystemPackage[], why: string, onProgress: OnPr
   })
 }
 
+/** Whether `ensureSystemPackages` can install packages without a password. */
+export const mayInstallPackages = async (): Promise<boolean> =>
+  (await aptPrefix(existsSync)) !== null
+
 /** Prefix for calling apt-get without a password: `[]` as root, `['sudo', '-n']` with sudo; null if neither works. */
 async function aptPrefix(exists: Exists): Promise<readonly string[] | null> {
   if (!hasApt(exists)) return null
