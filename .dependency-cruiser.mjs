@@ -47,6 +47,8 @@ export const MAY_IMPORT = {
   'src/join': ['src/server/own-seat.ts', 'src/server/relay.ts', 'src/toolchain', 'src/wire'],
   'src/deploy': ['src/engines/pods', 'src/toolchain', 'src/wire'],
   'src/image': ['src/cluster', 'src/engines', 'src/toolchain', 'src/wire'],
+  // The launcher runs on Node 20 before anything is installed, so it loads these only after it has changed to Node 24.
+  'src/launcher': ['src/cli/load.mjs', 'src/cli/start.mjs', 'src/cli/obstacle-to-labs.ts'],
   'src/cli': [
     'src/course',
     'src/deploy',
@@ -128,7 +130,7 @@ const TESTS = '[.]test[.]ts$'
 /** Files with one of these words in their path support tests. Every test may import them. */
 const TEST_SUPPORT = 'fake|fixture|testing'
 /** @param {string} path */
-const start = (path) => `^${path.replaceAll('.', '[.]')}${path.endsWith('.ts') ? '$' : '/'}`
+const start = (path) => `^${path.replaceAll('.', '[.]')}${/[.](ts|mjs)$/.test(path) ? '$' : '/'}`
 /** @param {string} path */
 const folderOf = (path) => path.split('/').slice(0, 2).join('/')
 

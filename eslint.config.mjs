@@ -79,7 +79,7 @@ export default defineConfig(
   {
     files: [
       ...['*.config.{ts,mjs}', '.dependency-cruiser.mjs', '**/content.config.ts'],
-      'e2e/lti/{playwright.config,install-packages}.ts',
+      'e2e/{container,lti}/{playwright.config,install-packages}.ts',
     ],
     rules: { 'no-restricted-exports': 'off' },
   },

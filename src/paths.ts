@@ -54,7 +54,7 @@ export const checkoutDir = fileURLToPath(new URL('..', import.meta.url)).replace
 
 /**
  * Whether this program runs from an installed package, which is complete and must not be written to. npm never packs the
- * lock file. The script `halab` makes the same test.
+ * lock file. The launcher makes the same test.
  */
 export const isPackage = !existsSync(join(checkoutDir, 'package-lock.json'))
 

@@ -46,7 +46,7 @@ const PACKAGES = [
 /**
  * File that names the Debian mirror of this machine. If the file does not exist, mmdebstrap uses Debian's own mirrors.
  */
-const SOURCES = '/etc/apt/sources.list.d/debian.sources'
+export const SOURCES = '/etc/apt/sources.list.d/debian.sources'
 const UNWANTED = ['man', 'doc', 'locale', 'info']
 
 const OWN_PROGRAMS = ['balancer', 'pod-network', 'pause']

@@ -14,7 +14,10 @@ or without a browser:
   halab up tour --name mine            start the lab "tour" under the name "mine"
   halab shell mine                     open a terminal in this lab
   halab check mine                     grade its tasks, and show what is missing
-  halab down mine                      end the lab`
+  halab down mine                      end the lab
+
+Where labs cannot run on this machine, halab runs in a container of Docker or Podman. With any command,
+--container or --native chooses by hand. The choice of serve, join and up also holds for later commands.`
 
 export const IDLE_HELP = `
 HALAB_IDLE_MINUTES: a lab pauses after this many minutes without a page, a shell or a command,

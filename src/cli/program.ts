@@ -83,7 +83,7 @@ function withoutHelpWord(program: Command, argv: readonly string[]): readonly st
   return [...wordsOf(command), '--help']
 }
 
-function createProgram(argv: readonly string[], io: Io, end: End): Command {
+export function createProgram(argv: readonly string[], io: Io, end: End): Command {
   const program = new Command('halab')
     .description('Kubernetes high availability, learned by breaking real control planes')
     .version(packageFile.version, '-V, --version', 'print the version')

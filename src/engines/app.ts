@@ -1,6 +1,7 @@
 /**
- * The files from which a lab's agent and the programs on its nodes run. A checkout is used as it is. An installed package
- * is copied to the cache first, because npm deletes it when it installs another version, while its labs still need it.
+ * The files from which a lab's agent and the programs on its nodes run. A checkout, and halab in its container, are used as
+ * they are. An installed package is copied to the cache first, because npm deletes it when it installs another version,
+ * while its labs still need it.
  */
 import { execFile } from 'node:child_process'
 import { existsSync } from 'node:fs'
@@ -9,7 +10,7 @@ import { uptime } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { HalabError } from '../errors.ts'
-import { cacheDir, checkoutDir, isPackage } from '../paths.ts'
+import { cacheDir, checkoutDir, isInContainer, isPackage } from '../paths.ts'
 import { dependencyTree } from './dependency-tree.ts'
 
 const run = promisify(execFile)
@@ -31,7 +32,7 @@ let copying: Promise<App> | undefined
 
 /** Returns the files for a new lab. Throws `copy-failed`. */
 export async function appForLabs(): Promise<App> {
-  if (!isPackage) return { folder: checkoutDir, node: process.execPath }
+  if (!isPackage || isInContainer()) return { folder: checkoutDir, node: process.execPath }
   // Labs that start at the same time share one copy.
   copying ??= copyOfPackage().finally(() => (copying = undefined))
   return copying

@@ -1,6 +1,7 @@
 /** The names under which the server answers, the addresses on which it listens, and the addresses of its clients. */
 import type { IncomingMessage } from 'node:http'
 import { HalabError } from '../errors.ts'
+import { isInContainer } from '../paths.ts'
 import type { Address } from './guard.ts'
 
 const LOOPBACK: ReadonlySet<string> = new Set(['127.0.0.1', '::1', 'localhost'])
@@ -10,6 +11,8 @@ export interface Exposure {
   readonly hosts: readonly string[]
   readonly addresses: (port: number) => readonly Address[]
   readonly secure: boolean
+  /** Whether browsers connect directly, so that the kernel knows their users. A proxy or a container engine hides them. */
+  readonly seesPeers: boolean
   readonly addressOf: (request: IncomingMessage) => string
 }
 
@@ -27,20 +30,23 @@ function forwardedFor(request: IncomingMessage): string {
 /**
  * Decides on which addresses the server listens and under which names it answers. Throws `insecure-host` for an address
  * that others can reach, unless `publicOrigin` is the https address of the proxy in front.
+ *
+ * In halab's container, a port that is published on the host's loopback arrives on the container's own address. So the
+ * server listens on all addresses there, and still answers only to the names of loopback.
  */
-export function exposure(host: string | undefined, publicOrigin: string | undefined): Exposure {
+export function exposure(
+  host: string | undefined,
+  publicOrigin: string | undefined,
+  env: NodeJS.ProcessEnv = process.env,
+): Exposure {
+  const published = isInContainer(env) && host === undefined ? ['0.0.0.0'] : undefined
   if (publicOrigin !== undefined) {
-    const url = URL.parse(publicOrigin)
-    if (url?.protocol !== 'https:' || url.origin !== publicOrigin) {
-      throw new HalabError('bad-origin-setting', `${publicOrigin} is not an https origin`, {
-        hint: 'Give it as https://course.example.org, without a path.',
-      })
-    }
-    const address = { host: url.host, origin: url.origin }
+    const address = behindProxy(publicOrigin)
     return {
-      hosts: [host ?? '127.0.0.1'],
+      hosts: published ?? [host ?? '127.0.0.1'],
       addresses: () => [address],
       secure: true,
+      seesPeers: false,
       addressOf: forwardedFor,
     }
   }
@@ -52,14 +58,39 @@ export function exposure(host: string | undefined, publicOrigin: string | undefi
   const hosts = host === undefined || host === 'localhost' ? ['127.0.0.1', '::1'] : [host]
   const names = [...hosts.map((each) => (each.includes(':') ? `[${each}]` : each)), 'localhost']
   return {
-    hosts,
-    addresses: (port) =>
-      names.map((name) => {
+    hosts: published ?? hosts,
+    addresses: (port) => [
+      ...inCodespace(port, env),
+      ...names.map((name) => {
         // Clients omit the default port from the Host and Origin headers.
         const authority = port === 80 ? name : `${name}:${port}`
         return { host: authority, origin: `http://${authority}` }
       }),
+    ],
     secure: false,
+    seesPeers: published === undefined,
     addressOf: peerOf,
   }
+}
+
+function behindProxy(publicOrigin: string): Address {
+  const url = URL.parse(publicOrigin)
+  if (url?.protocol === 'https:' && url.origin === publicOrigin)
+    return { host: url.host, origin: url.origin }
+  throw new HalabError('bad-origin-setting', `${publicOrigin} is not an https origin`, {
+    hint: 'Give it as https://course.example.org, without a path.',
+  })
+}
+
+/**
+ * The addresses of a port that GitHub Codespaces forwards; the first is the one in the browser. GitHub's proxy may
+ * replace that name with localhost, in Host, in Origin, or in both.
+ */
+function inCodespace(port: number, env: NodeJS.ProcessEnv): readonly Address[] {
+  const name = env['CODESPACE_NAME']
+  if (env['CODESPACES'] !== 'true' || !name) return []
+  const domain = env['GITHUB_CODESPACES_PORT_FORWARDING_DOMAIN'] || 'app.github.dev'
+  const [forwarded, local] = [`${name}-${port}.${domain}`.toLowerCase(), `localhost:${port}`]
+  const origins = [`https://${forwarded}`, `http://${local}`, `https://${local}`]
+  return [forwarded, local].flatMap((host) => origins.map((origin) => ({ host, origin })))
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { exposure } from './addresses.ts'
 import { guard, type RequestInfo } from './guard.ts'
 
-const { addresses } = exposure(undefined, undefined)
+const { addresses } = exposure(undefined, undefined, {})
 const here = addresses(4321)
 const visit = (
   fields: Partial<RequestInfo>,
@@ -78,4 +78,42 @@ test('serving other machines requires an https origin', () => {
 
 test('host names omit the default port, as clients do', () => {
   expect(addresses(80).map(({ host }) => host)).toEqual(['127.0.0.1', '[::1]', 'localhost'])
+})
+
+test('in the container, the server listens on all addresses and answers to the same names', () => {
+  const contained = exposure(undefined, undefined, { HALAB_IN_CONTAINER: '1' })
+  expect(contained).toMatchObject({ hosts: ['0.0.0.0'], secure: false, seesPeers: false })
+  expect(contained.addresses(4321)).toEqual(here)
+  expect(exposure(undefined, undefined, {})).toMatchObject({
+    hosts: ['127.0.0.1', '::1'],
+    seesPeers: true,
+  })
+})
+
+const FORWARDED = 'tidy-lamp-4321.app.github.dev'
+const codespace = exposure(undefined, undefined, {
+  CODESPACES: 'true',
+  CODESPACE_NAME: 'tidy-lamp',
+  GITHUB_CODESPACES_PORT_FORWARDING_DOMAIN: 'app.github.dev',
+}).addresses(4321)
+const socketIn = (addresses: typeof here, host: string, origin: string) => () =>
+  guard(visit({ kind: 'upgrade' }, { host, origin }), addresses)
+
+test('a codespace has the forwarded link, and accepts what GitHub’s proxy makes of its name', () => {
+  expect(codespace[0]?.origin).toBe(`https://${FORWARDED}`)
+  for (const host of [FORWARDED, 'localhost:4321'])
+    for (const origin of [
+      `https://${FORWARDED}`,
+      'http://localhost:4321',
+      'https://localhost:4321',
+    ])
+      expect(socketIn(codespace, host, origin)).not.toThrow()
+})
+
+test('a codespace refuses other codespaces and its own other ports', () => {
+  for (const other of ['other-4321.app.github.dev', 'tidy-lamp-8080.app.github.dev']) {
+    expect(socketIn(codespace, FORWARDED, `https://${other}`)).toThrow('Only pages of this server')
+    expect(socketIn(codespace, other, `https://${other}`)).toThrow('host name')
+  }
+  expect(socketIn(here, FORWARDED, `https://${FORWARDED}`)).toThrow('host name')
 })

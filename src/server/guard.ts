@@ -34,8 +34,8 @@ const SAFE_METHODS: ReadonlySet<string> = new Set(['GET', 'HEAD'])
  */
 export function guard(visit: RequestInfo, addresses: readonly Address[]): void {
   const { kind, method, area, headers } = visit
-  const here = addresses.find(({ host }) => host === headers.host)
-  if (!here) {
+  const here = addresses.filter(({ host }) => host === headers.host)
+  if (here.length === 0) {
     throw new HalabError('bad-host', 'This server does not answer to that host name', {
       hint: hostHint(addresses[0]?.origin ?? 'the printed address'),
     })
@@ -43,7 +43,7 @@ export function guard(visit: RequestInfo, addresses: readonly Address[]): void {
   if (area === 'other-sites') return
   const changes = kind === 'upgrade' || !SAFE_METHODS.has(method)
   const { origin } = headers
-  if (origin === undefined ? changes : origin !== here.origin) {
+  if (origin === undefined ? changes : !here.some((each) => each.origin === origin)) {
     throw new HalabError('bad-origin', 'Only pages of this server may send this request')
   }
   if (area === 'api') checkFetchSite(headers['sec-fetch-site'], changes)

@@ -16,7 +16,7 @@ import { createDestinations } from './destinations/index.ts'
 import { followLabs } from './following/index.ts'
 import { pagesOf } from './lessons.ts'
 import { SERVER_LIMITS } from './limits.ts'
-import { listen } from './listen.ts'
+import { listen, portsToTry } from './listen.ts'
 import { maxClassesFrom } from './lti/class-limit.ts'
 import { createLti } from './lti/index.ts'
 import { createMetrics } from './metrics.ts'
@@ -49,7 +49,7 @@ import { runsOfMachine } from './runs-of-machine.ts'
 export type { OwnSeat } from './own-seat.ts'
 
 export interface ServerOptions {
-  /** Address to listen on. Default: 127.0.0.1 and ::1. */
+  /** Address to listen on. Default: 127.0.0.1 and ::1; in halab's container, all addresses. */
   readonly host?: string
   /** Port to listen on. If it is in use, the next free port is used. Default: 4321. With 0, any free port is used. */
   readonly port?: number
@@ -110,7 +110,7 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
   const folder = options.course === checkoutDir ? undefined : options.course
   const dist = options.dist ?? join(checkoutDir, 'dist')
   const log = options.log ?? pino({ level: 'warn' }, errorOutput)
-  const { hosts, addresses, addressOf, secure } = exposure(
+  const { hosts, addresses, addressOf, secure, seesPeers } = exposure(
     host,
     options.publicOrigin ?? process.env['HALAB_PUBLIC_ORIGIN'],
   )
@@ -139,8 +139,8 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
       'A connection of another user of this machine was refused, because only you may use this course.',
     ),
   )
-  const wanted = options.port ?? SERVER_LIMITS.defaultPort
-  const { servers, port, answerBy } = await listen(hosts, wanted, secure ? undefined : ownOnly)
+  const ports = portsToTry(options.port)
+  const { servers, port, answerBy } = await listen(hosts, ports, seesPeers ? ownOnly : undefined)
 
   const warn = (error: unknown, what: string) => log.warn({ err: error }, what)
   const store = createStore(join(state, 'halab.sqlite'))

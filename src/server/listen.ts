@@ -2,6 +2,7 @@
 import { createServer, type RequestListener, type Server } from 'node:http'
 import type { AddressInfo, Socket } from 'node:net'
 import { HalabError } from '../errors.ts'
+import { isInContainer } from '../paths.ts'
 import { SERVER_LIMITS } from './limits.ts'
 
 export type Servers = readonly [Server, ...Server[]]
@@ -14,29 +15,41 @@ export interface Listening {
 }
 
 /**
- * Listens on one port of all `hosts`. Requests wait until `answerBy` is called: a page that is still open from an
- * earlier server reconnects as soon as the port is open, which is before requests can be answered. If the port is 0,
- * any free port is used. Throws `port-in-use` after `portTries`, and `cannot-listen` with the system's error.
- * Connections that `admits` refuses are closed.
+ * Returns the wanted port and those after it; 0 stands for any free port. halab's container publishes only one port,
+ * which `HALAB_PORT` names, so no other is tried there.
+ */
+export function portsToTry(wanted: number | undefined, env = process.env): readonly number[] {
+  const { defaultPort, portTries } = SERVER_LIMITS
+  if (isInContainer(env)) return [wanted ?? (Number(env['HALAB_PORT']) || defaultPort)]
+  const first = wanted ?? defaultPort
+  return Array.from({ length: portTries }, (_, step) => (first === 0 ? 0 : first + step))
+}
+
+/**
+ * Listens on the first of `ports` that is free on all `hosts`. Requests wait until `answerBy` is called: a page that is still open from an
+ * earlier server reconnects as soon as the port is open, which is before requests can be answered.
+ * Throws `port-in-use`, and `cannot-listen` with the system's error. Connections that `admits` refuses are closed.
  */
 export async function listen(
   hosts: readonly string[],
-  wanted: number,
+  ports: readonly number[],
   admits: (socket: Socket) => boolean = () => true,
 ): Promise<Listening> {
   const answering = Promise.withResolvers<RequestListener>()
   const hold: RequestListener = (request, response) => {
     void answering.promise.then((receive) => receive(request, response))
   }
-  for (let attempt = 0; attempt < SERVER_LIMITS.portTries; attempt += 1) {
-    const opened = await tryPort(hosts, wanted === 0 ? 0 : wanted + attempt, hold, admits)
+  for (const port of ports) {
+    const opened = await tryPort(hosts, port, hold, admits)
     if (opened) return { ...opened, answerBy: answering.resolve }
   }
-  throw new HalabError(
-    'port-in-use',
-    `Ports ${wanted} to ${wanted + SERVER_LIMITS.portTries - 1} are all in use`,
-    { hint: 'Choose another port with --port.' },
-  )
+  if (ports.length === 1)
+    throw new HalabError('port-in-use', `A server is running on port ${ports[0]} already`, {
+      hint: 'Stop that server first: halab’s container has only this port.',
+    })
+  throw new HalabError('port-in-use', `Ports ${ports[0]} to ${ports.at(-1)} are all in use`, {
+    hint: 'Choose another port with --port.',
+  })
 }
 
 async function tryPort(

@@ -30,6 +30,8 @@ export interface ServerFile {
 
 /** All methods throw the server's error, or `server-gone` if it does not answer. */
 export interface ServerClient {
+  /** What the server has written to `server.json`. */
+  readonly file: ServerFile
   /** Absolute path of the course's folder, unless the server serves halab's own course. */
   readonly course?: string
   readonly engine: ServedEngine
@@ -58,6 +60,7 @@ export async function connectServer(state = stateDir()): Promise<ServerClient> {
     return answer
   }
   return {
+    file,
     course: file.course,
     engine: file.engine ?? 'namespaces',
     get: async <T>(path: string) => parsed(await call('GET', path)) as T,

@@ -50,14 +50,16 @@ const USES: Readonly<Record<string, RegExp>> = {
   'browser-cluster': /^src\/(site|server)\//,
   example: new RegExp(`^${EXAMPLE}/|^src/(course|lessons|grading/(gate|author)|cli/verify)/`),
   package:
-    /^(halab|package\.json)$|^src\/package\/|^src\/cli\/[\w-]+\.mjs$|^src\/engines\/app\.ts$/,
-  install: /^halab$|^src\/package\/|^src\/engines\/app\.ts$/,
+    /^(halab|package\.json)$|^src\/(package|launcher)\/|^src\/cli\/[\w-]+\.mjs$|^src\/engines\/app\.ts$/,
+  install: /^halab$|^src\/(package|launcher)\/|^src\/engines\/app\.ts$/,
   xapi: /^src\/server\/(destinations|outbox|outgoing)\/|^e2e\/xapi\//,
   gradebooks: /^src\/server\/class\/gradebook\//,
   ci: /^src\/cli\/ci\/|^docs\/ci\.md$/,
   grade: /^src\/(submissions|cli\/grade)\//,
   kubeadm: /^src\/(kubelet\/cri|cluster\/kubeadm|agent\/boot\/empty)\//,
   lti: /^src\/(server|site|cli\/commands)\/lti\/|^src\/server\/outgoing\/|^e2e\/lti\//,
+  container:
+    /^(Dockerfile|\.dockerignore|compose\.yaml)$|^(src\/launcher|e2e\/container|deploy\/seccomp)\/|^deploy\/compose|^src\/server\/(addresses|guard|listen)\.ts$|^src\/engines\/namespaces\/enter\.sh$/,
   kind: /^src\/engines\/kind\/|^e2e\/kind\//,
   pods: /^src\/(engines\/pods|deploy|image|cli\/commands\/cluster)\/|^(deploy|e2e\/pods)\//,
 }

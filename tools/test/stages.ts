@@ -61,6 +61,7 @@ export const SUITES: readonly Job[] = [
   vitest('grade', 20),
   vitest('kubeadm', 25),
   playwright('lti', 6, '--config', 'e2e/lti/playwright.config.ts'),
+  { ...inContainers('container', 15, 'e2e/container/run.ts'), runner: 'playwright' },
   inContainers('kind-walk', 5, 'e2e/kind/run.ts', 'walk'),
   inContainers('kind', 15, 'e2e/kind/run.ts', 'engine'),
   inContainers('kind-charts', 1, 'e2e/kind/run.ts', 'charts'),

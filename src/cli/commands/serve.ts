@@ -2,9 +2,10 @@ import { outliveOutput } from '../../disk/index.ts'
 import { support } from '../../engines/namespaces/support.ts'
 import { support as clusterSupport } from '../../engines/pods/cluster.ts'
 import type { ErrorBody } from '../../errors.ts'
+import { isInContainer } from '../../paths.ts'
 import { poolSizeHere, startServer, type OwnSeat } from '../../server/index.ts'
 import { note as report, progressPrinter } from '../../toolchain/index.ts'
-import type { ServedEngine } from '../../wire/server-client.ts'
+import { connectServer, type ServedEngine } from '../../wire/server-client.ts'
 import type { ForCourse } from '../course-option.ts'
 import { EXIT } from '../exit.ts'
 import { type Io, note, paint, print, printJson } from '../io.ts'
@@ -33,6 +34,7 @@ export async function serve(
   // Standard output may be a file on a full disk, or a pipe whose reader is gone. The server continues in both cases.
   const io = given.stdout === process.stdout ? { ...given, ...outliveOutput() } : given
   const { ownSeat, course } = options
+  if (await showRunning(options, io)) return EXIT.done
   if (course !== undefined) await showAllMistakes(course, io)
   const onProgress = progressPrinter(io.stderr)
   await ensureSite({ onProgress, signal })
@@ -58,12 +60,35 @@ export async function serve(
         `Labs cannot start${isInCluster ? '' : ' here'}: ${problem.message}\n  ${problem.hint ?? ''}`,
       )
     print(io, `The course is at ${paint(io.stdout, 'bold', server.url)}`)
-    dim('Ctrl-C stops the server. Your labs keep running; `halab down --all` ends them.')
+    dim(
+      isInContainer()
+        ? 'Ctrl-C stops the server. Labs end when the container stops; your progress is kept.'
+        : 'Ctrl-C stops the server. Your labs keep running; `halab down --all` ends them.',
+    )
   }
   void server.install()
   await aborted(signal)
   await server.close()
   return EXIT.done
+}
+
+/**
+ * halab's container has only one port. If the same course is served there already, for example by Compose, this prints its
+ * link and returns true.
+ */
+async function showRunning({ ownSeat, course }: ServeOptions, io: Io): Promise<boolean> {
+  if (!isInContainer() || ownSeat) return false
+  const running = await connectServer().catch(() => undefined)
+  // After a restart of the container, another process may have the pid of the last server.
+  const answers = await running?.get('/api/session').then(Boolean, () => false)
+  if (!running || !answers || running.course !== course) return false
+  const { url, port, pid } = running.file
+  if (io.json) printJson(io, { url, port, pid })
+  else {
+    note(io, 'The server is running already.')
+    print(io, `The course is at ${paint(io.stdout, 'bold', url)}`)
+  }
+  return true
 }
 
 async function problemHere(): Promise<ErrorBody | undefined> {

@@ -1,5 +1,9 @@
 // @ts-check
-import { readFileSync } from 'node:fs'
+/** Whether the npm packages of a checkout are installed. */
+import { createHash } from 'node:crypto'
+import { readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { lockFile, root as checkout } from './folders.mjs'
 
 /**
  * @typedef {{ version?: string, optional?: boolean, devOptional?: boolean, link?: boolean,
@@ -8,12 +12,33 @@ import { readFileSync } from 'node:fs'
  * @typedef {{ os: string, cpu: string, libc: string }} System
  */
 
+const stampFile = join(checkout, 'node_modules/.halab-installed')
+
+/** The stamp also names the system and the processor, because the folder may be shared with another machine. */
+const stamp = () =>
+  `${createHash('sha256').update(readFileSync(lockFile)).digest('hex')}-${process.platform}-${process.arch}\n`
+
+/** The quick check that every command makes: whether halab has installed the packages of this lock file. */
+export function hasStamp() {
+  try {
+    return readFileSync(stampFile, 'utf8') === stamp()
+  } catch {
+    return false
+  }
+}
+
+/** The last step of an installation. It is atomic, so only a complete installation has a stamp. */
+export function writeStamp() {
+  writeFileSync(`${stampFile}.new`, stamp())
+  renameSync(`${stampFile}.new`, stampFile)
+}
+
 /**
  * Whether node_modules holds what the lock file asks for. npm writes `node_modules/.package-lock.json` last, so the
  * file is missing after an interrupted installation. Optional packages for other systems may be absent, because npm
  * leaves them out. npm also silently leaves out an optional package for this system that it could not fetch: that
  * counts as not installed.
- * @param {string} root folder with a slash at its end
+ * @param {string} root
  * @param {LockFile} wanted
  * @param {System} [system]
  */
@@ -54,7 +79,7 @@ function thisSystem() {
 /** @param {string} root @returns {LockFile | undefined} */
 function readHiddenLock(root) {
   try {
-    const text = readFileSync(`${root}node_modules/.package-lock.json`, 'utf8')
+    const text = readFileSync(join(root, 'node_modules/.package-lock.json'), 'utf8')
     return /** @type {LockFile} */ (JSON.parse(text))
   } catch {
     return undefined

@@ -1,0 +1,64 @@
+# All of halab in one image, for amd64 and arm64: the server, the site, and the programs of the labs. The build context is a
+# checkout or the installed npm package. compose.yaml has the options that the container needs; see docs/container.md.
+
+# Node 24 and npm.
+ARG NODE_IMAGE=docker.io/library/node:24-bookworm-slim
+# Go, for the programs that are published only as source code.
+ARG GO_IMAGE=docker.io/library/golang:1.26-bookworm
+# Debian 12. The nodes of a lab see this system's /usr.
+ARG SYSTEM_IMAGE=docker.io/library/debian:bookworm-slim
+
+
+# The npm packages that halab runs with. One of them is its Node.
+FROM ${NODE_IMAGE} AS dependencies
+WORKDIR /opt/halab
+COPY package*.json ./
+RUN npm install --omit=dev --no-save --ignore-scripts --no-audit --no-fund
+
+
+# This stage takes longest, so it gets only the files that it needs. A change to any other file does not repeat it.
+FROM ${GO_IMAGE} AS programs
+WORKDIR /opt/halab
+COPY --from=dependencies /opt/halab/node_modules node_modules
+COPY toolchain toolchain
+COPY src/duration.ts src/errors.ts src/paths.ts src/polling.ts src/words.ts src/
+COPY src/disk src/disk
+COPY src/toolchain src/toolchain
+# The sets of programs besides those that every lab needs, separated by spaces.
+ARG PROGRAMS="coredns helm knative kubeadm kubernetes-previous metrics-server prometheus"
+RUN echo '{ "type": "module" }' >package.json \
+  && HALAB_CACHE=/var/cache/halab node_modules/node-linux-*/bin/node src/toolchain/for-image.ts ${PROGRAMS}
+
+
+# The files of the npm package, with the site. Only a checkout has a lock file; an installed package is built already.
+FROM dependencies AS package
+RUN [ ! -e package-lock.json ] || npm ci --ignore-scripts --no-audit --no-fund
+COPY . .
+RUN mkdir /package && if [ -e package-lock.json ]; then \
+    npm pack --loglevel=error --pack-destination /tmp && tar -xzf /tmp/halab-*.tgz -C /package --strip-components=1; \
+  else \
+    tar -c --exclude=./node_modules . | tar -x -C /package; \
+  fi && chmod -R go+rX /package && chmod 755 /package/halab
+
+
+FROM ${SYSTEM_IMAGE}
+# The labs of a class get users of their own through newuidmap and newgidmap. With the set-uid bit, these two programs would
+# need SYS_ADMIN; with a file capability, each needs only that capability.
+RUN apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \
+    bash-completion bind9-dnsutils bubblewrap ca-certificates curl haproxy iproute2 iptables iputils-ping jq keepalived \
+    less libcap2-bin libstdc++6 nano netbase netcat-openbsd nftables openssl procps socat uidmap vim \
+  && rm -rf /var/lib/apt/lists/* \
+  && useradd --uid 1000 --create-home --shell /bin/bash halab \
+  && find / -xdev -type f -perm /6000 -exec chmod a-s {} + \
+  && setcap cap_setuid+ep /usr/bin/newuidmap cap_setgid+ep /usr/bin/newgidmap \
+  && install -d -o halab -g halab -m 700 /var/lib/halab /run/halab \
+  && ln -s /opt/halab/halab /usr/local/bin/halab
+COPY --from=programs --chown=1000:1000 /var/cache/halab /var/cache/halab
+COPY --from=dependencies /opt/halab/node_modules /opt/halab/node_modules
+COPY --from=package /package /opt/halab
+
+LABEL dev.halab.container=1
+ENV HALAB_IN_CONTAINER=1 HALAB_CACHE=/var/cache/halab HALAB_STATE=/var/lib/halab HALAB_RUNTIME=/run/halab LANG=C.UTF-8
+USER 1000:1000
+WORKDIR /home/halab
+CMD ["halab", "serve"]

@@ -1,0 +1,85 @@
+import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, test } from '@playwright/test'
+import { execa } from 'execa'
+import { checkoutDir } from '../../src/paths.ts'
+import { expectGuarded, expectProgress, printedLink, solveLabs } from './learner.ts'
+
+const NAME = 'halab-test-launcher'
+let folder: string
+const settings = () => ({
+  env: {
+    HALAB_CONTAINER: NAME,
+    HALAB_PLACE: '',
+    HALAB_PORT: '4872',
+    HALAB_STATE: join(folder, 'state'),
+  },
+  reject: false,
+})
+const halab = (args: readonly string[], input = '') =>
+  execa(join(checkoutDir, 'halab'), args, { ...settings(), cwd: folder, input })
+/** In a process group of its own, so that the test can send Ctrl-C as a terminal does. */
+const start = (...args: string[]) =>
+  execa('npm', ['start', '--', ...args], { ...settings(), cwd: checkoutDir, detached: true })
+const isRunning = async () =>
+  (await execa('docker', ['ps', '-q', `--filter=name=${NAME}`])).stdout !== ''
+
+async function removeContainer(): Promise<void> {
+  await execa('docker', ['rm', '--force', NAME], { reject: false })
+  await execa('docker', ['volume', 'rm', `${NAME}-state`], { reject: false })
+}
+test.beforeEach(async () => {
+  await removeContainer()
+  folder = await mkdtemp(join(tmpdir(), 'halab-laptop-'))
+})
+test.afterEach(async () => {
+  await removeContainer()
+  await rm(folder, { recursive: true })
+})
+
+test('npm start -- --container serves labs, and the container ends after the last of them', async ({
+  page,
+}) => {
+  const first = start('--container')
+  const link = await printedLink(first)
+  await solveLabs(page, link)
+  await expectGuarded(page, link)
+  process.kill(-first.pid!, 'SIGINT')
+  await first
+  await expect(page.request.get(link.origin)).rejects.toThrow()
+
+  expect((await halab(['ls'])).stdout).toContain('drain-blocked')
+  await halab(['down', '--all'])
+  await expect.poll(isRunning, { timeout: 180_000 }).toBe(false)
+  await expectProgress(page, await printedLink(start()))
+})
+
+test('commands reach the container with the user’s input and files', async () => {
+  expect((await halab(['up', 'tour', '--name', 'mine', '--container'])).stdout).toBe('mine')
+  const piped = await halab(
+    ['exec', 'mine', 'cp-1', '--', 'sh', '-c', 'cat; hostname; exit 9'],
+    'from ',
+  )
+  expect(piped).toMatchObject({ stdout: 'from cp-1', exitCode: 9 })
+  expect(await halab(['check', 'mine'])).toMatchObject({
+    exitCode: 1,
+    stdout: expect.stringContaining('first-steps'),
+  })
+  await halab(['down', 'mine'])
+
+  await mkdir(join(folder, 'week 1'))
+  const script = await readFile(join(checkoutDir, 'labs/tour/solution.sh'))
+  await writeFile(join(folder, 'week 1/learner-a.sh'), script, { mode: 0o600 })
+  const graded = await halab([
+    'grade',
+    'tour',
+    'week 1',
+    '--each',
+    '--shared-user',
+    '--csv',
+    'out/grades.csv',
+  ])
+  expect(graded.exitCode, graded.stderr).toBe(0)
+  expect(await readFile(join(folder, 'out/grades.csv'), 'utf8')).toContain('learner-a')
+})

@@ -1,0 +1,14 @@
+/** What the launcher asks before it starts labs on Linux. */
+import { support } from '../engines/namespaces/support.ts'
+import { mayInstallPackages } from '../toolchain/index.ts'
+
+/** Why labs cannot run on this machine, as the end of a sentence. Undefined if they can, or if halab can install what is missing. */
+export async function obstacleToLabs(): Promise<string | undefined> {
+  const [problem] = (await support()).missing
+  if (problem === undefined) return undefined
+  if (problem.code !== 'missing-packages')
+    return 'this machine does not allow the namespaces that labs need'
+  return (await mayInstallPackages())
+    ? undefined
+    : 'this machine lacks system packages that labs need'
+}

@@ -1,0 +1,45 @@
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { readCommandLine } from './command-line.mjs'
+
+const read = (line: string) => readCommandLine(line.split(' '))
+
+test.each([
+  ['serve --container --port 1', 'serve --port 1', 'container'],
+  ['--native ls', 'ls', 'native'],
+  ['up tour --engine=kind', 'up tour --engine=kind', 'native'],
+  ['up tour --engine namespaces', 'up tour --engine namespaces', undefined],
+  ['exec --container --timeout 5 mine cp-1 ls', 'exec --timeout 5 mine cp-1 ls', 'container'],
+  [
+    'exec mine cp-1 kubectl logs --container c',
+    'exec mine cp-1 kubectl logs --container c',
+    undefined,
+  ],
+  ['exec mine cp-1 -- --engine kind', 'exec mine cp-1 -- --engine kind', undefined],
+  ['with-node tool --container', 'with-node tool --container', 'native'],
+])('%s', (line, words, place) => {
+  expect(read(line)).toMatchObject({ words: words.split(' '), place })
+})
+
+test.each(['serve --native --container', 'setup --container', 'up a --engine kind --container'])(
+  'refuses %s',
+  (line) => expect(() => read(line)).toThrow(expect.objectContaining({ code: 'usage' })),
+)
+
+test('whatever follows -- is left as it is', () => {
+  const word = fc.oneof(
+    fc.string(),
+    fc.constantFrom('--container', '--native', '--engine', '--help'),
+  )
+  fc.assert(
+    fc.property(fc.array(word), (rest) => {
+      const words = ['answer', 'mine', '--', ...rest]
+      expect(readCommandLine(words)).toEqual({
+        words,
+        command: 'answer',
+        place: undefined,
+        isHelp: false,
+      })
+    }),
+  )
+})

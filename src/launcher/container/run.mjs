@@ -1,0 +1,82 @@
+// @ts-check
+/** Runs a command in halab's container, with the user's terminal, settings and files. */
+import { spawn } from 'node:child_process'
+import { randomUUID } from 'node:crypto'
+import { isatty } from 'node:tty'
+import { capture, catchingSignals, statusOf } from '../child.mjs'
+import { copyBack, copyIn } from './copy-files.mjs'
+import { namedFiles, STREAMS } from './named-files.mjs'
+import { CONTAINER, ensureContainer, INSIDE } from './start.mjs'
+
+/** @typedef {import('./engine.mjs').EngineName} EngineName */
+
+/** The user's variables that also hold in the container. Folders are missing, because the container has its own. */
+const PASSED =
+  /^(HALAB_(GOGC|IDLE_MINUTES|LTI_MAX_CLASSES|MAX_LABS|MIRROR_\w+|PUBLIC_ORIGIN)|(NO|FORCE)_COLOR|(GITHUB_)?CODESPACE\w*|(https?|no)_proxy|(HTTPS?|NO)_PROXY)$/
+
+/**
+ * Returns the command's exit status.
+ * @param {EngineName} engine @param {import('../command-line.mjs').CommandLine} line
+ */
+export async function runInContainer(engine, line) {
+  await ensureContainer(engine, line)
+  const call = `/tmp/call-${randomUUID().slice(0, 8)}`
+  const { words, folder, files } = namedFiles(withoutPort(line.words), { call, cwd: process.cwd() })
+  for (const file of files) await copyIn(engine, file)
+  const status = await attach(engine, call, folder, words)
+  for (const file of files) if (file.isWritten) await copyBack(engine, call, file)
+  if (files.length > 0) await capture([engine, 'exec', CONTAINER, ...INSIDE, 'forget', call])
+  return status
+}
+
+/**
+ * `--port 0` asks for any free port. That is the port which the container publishes, and the server's default there.
+ * @param {readonly string[]} words
+ */
+const withoutPort = (words) =>
+  words[0] !== 'serve' && words[0] !== 'join'
+    ? words
+    : words.filter(
+        (word, at) =>
+          ![word, `${word}=${words[at + 1]}`, `${words[at - 1]}=${word}`].includes('--port=0'),
+      )
+
+/** @param {EngineName} engine @param {string} call @param {string} folder @param {readonly string[]} words */
+async function attach(engine, call, folder, words) {
+  // A terminal in the container mixes standard error into standard output, so all three must be terminals.
+  const isTerminal = [0, 1, 2].every(isatty)
+  // The engine reads all input that it is given, even if the command does not. That would break a shell's `while read`.
+  const reads =
+    words[0] === 'exec' ||
+    words[0] === 'shell' ||
+    words.some((word) => STREAMS.includes(word.replace(/^--.*=/, '')))
+  const options = [
+    ...(isTerminal
+      ? ['--interactive', '--tty', '--detach-keys=ctrl-^,ctrl-^', '--env=TERM=xterm-256color']
+      : reads
+        ? ['--interactive']
+        : []),
+    // Times such as `--ends 17:00` mean the user's time zone.
+    `--env=TZ=${Intl.DateTimeFormat().resolvedOptions().timeZone}`,
+    ...Object.keys(process.env)
+      .filter((name) => PASSED.test(name))
+      .map((name) => `--env=${name}`),
+  ]
+  const child = spawn(
+    engine,
+    ['exec', ...options, CONTAINER, ...INSIDE, 'run', call, folder, ...words],
+    {
+      stdio: 'inherit',
+      // Docker would print advertisements after the command.
+      env: { ...process.env, DOCKER_CLI_HINTS: 'false' },
+      // A signal ends the engine's client, but not the command. So Ctrl-C must not reach the client.
+      detached: !isTerminal && process.platform !== 'win32',
+    },
+  )
+  /** @type {Promise<unknown> | undefined} */
+  let stopping
+  const stop = () => (stopping = capture([engine, 'exec', CONTAINER, ...INSIDE, 'stop', call]))
+  const status = await catchingSignals(statusOf(child), stop)
+  await stopping
+  return status
+}

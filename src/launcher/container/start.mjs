@@ -1,0 +1,127 @@
+// @ts-check
+/**
+ * Starts halab's container, unless it is running. Every command then runs in that one container, so that all see the same
+ * labs. The container ends by itself when it has had neither a command nor a lab for a minute.
+ */
+import { createServer } from 'node:net'
+import { join } from 'node:path'
+import { capture } from '../child.mjs'
+import { optionValue } from '../command-line.mjs'
+import { root } from '../folders.mjs'
+import { LaunchError } from '../messages.mjs'
+import { findEngine } from './engine.mjs'
+import { ensureImage } from './image.mjs'
+
+/**
+ * @typedef {import('./engine.mjs').Engine} Engine
+ * @typedef {import('./engine.mjs').EngineName} EngineName
+ */
+
+export const CONTAINER = process.env.HALAB_CONTAINER || 'halab'
+/** The words that run a step of `inside.sh`. */
+export const INSIDE = ['sh', '/opt/halab/src/launcher/container/inside.sh']
+/** The same ports as a server on this machine tries. */
+const PORTS = Array.from({ length: 20 }, (_, step) => 4321 + step)
+
+/**
+ * Throws `no-container-engine`, `no-image`, `port-in-use`, `container-failed`.
+ * @param {EngineName} name @param {import('../command-line.mjs').CommandLine} line
+ */
+export async function ensureContainer(name, { command, words }) {
+  const wanted = Number(optionValue(words, '--port')) || Number(process.env.HALAB_PORT) || undefined
+  const serves = command === 'serve' || command === 'join'
+  const running = await look(name)
+  // A server replaces an idle container, which may have an older image or other options.
+  if (running && !(serves && running.isIdle)) {
+    if (!serves || (wanted ?? running.port) === running.port) return
+    throw new LaunchError(
+      'port-in-use',
+      `halab’s container is in use, and publishes only port ${running.port}`,
+      `Use that port. Or end the container and its labs with \`${name} stop ${CONTAINER}\`, and run this again.`,
+    )
+  }
+  const engine = await findEngine(name)
+  if (engine instanceof LaunchError)
+    throw new LaunchError(
+      engine.code,
+      engine.message,
+      `${engine.hint} With --native, halab runs without a container.`,
+    )
+  const image = await ensureImage(name)
+  if (running) await removeIfIdle(name)
+  await removeStopped(name)
+  const options = runOptions(engine, wanted ?? (await freePort()))
+  const { status, stderr } = await capture([name, 'run', ...options, image, ...INSIDE, 'keep'])
+  // Another command may have started the container at the same time.
+  if (status === 0 || (await look(name))) return
+  const isPort = /address already in use|port is already allocated|ports are not available/i.test(
+    stderr,
+  )
+  throw new LaunchError(
+    isPort ? 'port-in-use' : 'container-failed',
+    `halab’s container could not be started: ${stderr}`,
+    isPort
+      ? 'Choose another port with --port.'
+      : 'docs/container.md lists the options that the container needs.',
+  )
+}
+
+/**
+ * The same options as compose.yaml has.
+ * @param {Pick<Engine, 'isPodman'>} engine @param {number} port
+ */
+export function runOptions({ isPodman }, port) {
+  // Podman's own seccomp profile allows namespaces.
+  const unconfined = isPodman
+    ? ['unmask=ALL']
+    : [`seccomp=${join(root, 'deploy/seccomp/halab-lab.json')}`, 'systempaths=unconfined']
+  // Only a class has a public address. Its labs get users of their own.
+  const capabilities = process.env.HALAB_PUBLIC_ORIGIN ? ['SETUID', 'SETGID'] : []
+  return [
+    ...['--detach', '--rm', '--init', `--name=${CONTAINER}`, '--cap-drop=ALL'],
+    ...capabilities.map((name) => `--cap-add=${name}`),
+    ...[...unconfined, 'apparmor=unconfined', 'label=disable'].map(
+      (each) => `--security-opt=${each}`,
+    ),
+    // A lab has several hundred threads, and Podman allows 2048 by default.
+    '--pids-limit=-1',
+    ...[`--publish=127.0.0.1:${port}:${port}`, `--env=HALAB_PORT=${port}`],
+    `--volume=${CONTAINER}-state:/var/lib/halab`,
+  ]
+}
+
+/** @param {EngineName} engine */
+async function look(engine) {
+  const { status, stdout } = await capture([engine, 'exec', CONTAINER, ...INSIDE, 'look'])
+  const [port, state] = stdout.trim().split(' ')
+  return status === 0 ? { port: Number(port), isIdle: state === 'idle' } : undefined
+}
+
+/** A lab may have been started while the image was built. @param {EngineName} engine */
+async function removeIfIdle(engine) {
+  if ((await look(engine))?.isIdle) await capture([engine, 'rm', '--force', CONTAINER])
+}
+
+/**
+ * Compose leaves its container behind after Ctrl-C. A container of this name that is not halab's stays.
+ * @param {EngineName} engine
+ */
+async function removeStopped(engine) {
+  const filters = [`--filter=name=^${CONTAINER}$`, '--filter=label=dev.halab.container']
+  const { stdout } = await capture([engine, 'ps', '--all', '--quiet', ...filters])
+  if (stdout.trim() !== '') await capture([engine, 'rm', CONTAINER])
+}
+
+async function freePort() {
+  for (const port of PORTS) if (await isFree(port)) return port
+  const message = `Ports ${PORTS[0]} to ${PORTS.at(-1)} are all in use`
+  throw new LaunchError('port-in-use', message, 'Choose another port with --port.')
+}
+
+/** @param {number} port @returns {Promise<boolean>} */
+function isFree(port) {
+  return new Promise((resolve) => {
+    const server = createServer().once('error', () => resolve(false))
+    server.listen({ port, host: '127.0.0.1' }, () => server.close(() => resolve(true)))
+  })
+}
