@@ -51,7 +51,9 @@ test('Compose, the dev container and the launcher give the container the same ri
     `--cap-drop=${cap_drop}`,
     ...security_opt.map((each: string) => `--security-opt=${each}`),
   ]
-  expect(rights(runOptions({ isPodman: false }, 4321))).toEqual(ofCompose)
+  expect(rights(runOptions({ isPodman: false, separatesLabs: false, port: 4321 }))).toEqual(
+    ofCompose,
+  )
   expect(rights(JSON.parse(read('.devcontainer/devcontainer.json')).runArgs)).toEqual(ofCompose)
 })
 

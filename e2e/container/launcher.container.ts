@@ -71,15 +71,7 @@ test('commands reach the container with the user’s input and files', async () 
   await mkdir(join(folder, 'week 1'))
   const script = await readFile(join(checkoutDir, 'labs/tour/solution.sh'))
   await writeFile(join(folder, 'week 1/learner-a.sh'), script, { mode: 0o600 })
-  const graded = await halab([
-    'grade',
-    'tour',
-    'week 1',
-    '--each',
-    '--shared-user',
-    '--csv',
-    'out/grades.csv',
-  ])
+  const graded = await halab(['grade', 'tour', 'week 1', '--each', '--csv', 'out/grades.csv'])
   expect(graded.exitCode, graded.stderr).toBe(0)
   expect(await readFile(join(folder, 'out/grades.csv'), 'utf8')).toContain('learner-a')
 })

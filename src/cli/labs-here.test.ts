@@ -22,7 +22,7 @@ test('on macOS with containers, the learner is told which labs work, and where t
 test.each([
   ['darwin', 'kind does not work', 'get kind'],
   ['linux', 'namespaces does not work', 'get namespaces'],
-  ['win32', 'WSL 2', 'wsl --install'],
+  ['win32', 'WSL 2', 'Docker Desktop'],
 ] as const)('on %s without labs, a seat on the server is offered', async (platform, why, hint) => {
   const refused = labsHere(LINK, { platform, engines: engines(false, false) })
   await expect(refused).rejects.toMatchObject({

@@ -20,8 +20,8 @@ export async function labsHere(
 ): Promise<string | null> {
   const instead = `Or take a seat on the class’s server, where everything works: ${link}`
   if (machine.platform === 'win32')
-    throw new HalabError('no-labs-here', 'On Windows, labs run only in WSL 2', {
-      hint: `Install it with \`wsl --install\`, and run the same command there. ${instead}`,
+    throw new HalabError('no-labs-here', 'On Windows, labs need Docker, Podman or WSL 2', {
+      hint: `Install Docker Desktop, and run the same command again. ${instead}`,
     })
   const engines = await machine.engines()
   const lacks = (name: string) => engines.find((each) => each.name === name)?.missing[0]

@@ -69,6 +69,8 @@ function isFor({ os, cpu, libc }, system) {
 
 /** @returns {System} */
 function thisSystem() {
+  // The report takes long on Windows, and only packages for Linux name a C library.
+  if (process.platform !== 'linux') return { os: process.platform, cpu: process.arch, libc: '' }
   const { header } = /** @type {{ header: { glibcVersionRuntime?: string } }} */ (
     /** @type {unknown} */ (process.report.getReport())
   )

@@ -28,6 +28,8 @@ export async function holdLock(
   file: string,
   options: { signal?: AbortSignal; onWait?: () => void } = {},
 ): Promise<AsyncDisposable> {
+  // Windows has no Perl. halab only builds its site there, and two builds at the same time are rare.
+  if (process.platform === 'win32') return { async [Symbol.asyncDispose]() {} }
   const child = spawn('perl', ['-e', HOLD, file], { stdio: ['pipe', 'pipe', 'ignore'] })
   const ended = once(child, 'close')
   const notice = setTimeout(() => options.onWait?.(), LOCK_NOTICE_MS)

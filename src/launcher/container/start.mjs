@@ -12,10 +12,7 @@ import { LaunchError } from '../messages.mjs'
 import { findEngine } from './engine.mjs'
 import { ensureImage } from './image.mjs'
 
-/**
- * @typedef {import('./engine.mjs').Engine} Engine
- * @typedef {import('./engine.mjs').EngineName} EngineName
- */
+/** @typedef {import('./engine.mjs').EngineName} EngineName */
 
 export const CONTAINER = process.env.HALAB_CONTAINER || 'halab'
 /** The words that run a step of `inside.sh`. */
@@ -31,8 +28,12 @@ export async function ensureContainer(name, { command, words }) {
   const wanted = Number(optionValue(words, '--port')) || Number(process.env.HALAB_PORT) || undefined
   const serves = command === 'serve' || command === 'join'
   const running = await look(name)
-  // A server replaces an idle container, which may have an older image or other options.
-  if (running && !(serves && running.isIdle)) {
+  // Only a class has a public address. Its labs, and those that run submitted scripts, get users of their own.
+  const separatesLabs =
+    Boolean(process.env.HALAB_PUBLIC_ORIGIN) ||
+    (command === 'grade' && !words.includes('--shared-user'))
+  // These commands replace an idle container, which may have an older image or other options.
+  if (running && !((serves || command === 'grade') && running.isIdle)) {
     if (!serves || (wanted ?? running.port) === running.port) return
     throw new LaunchError(
       'port-in-use',
@@ -50,7 +51,7 @@ export async function ensureContainer(name, { command, words }) {
   const image = await ensureImage(name)
   if (running) await removeIfIdle(name)
   await removeStopped(name)
-  const options = runOptions(engine, wanted ?? (await freePort()))
+  const options = runOptions({ ...engine, separatesLabs, port: wanted ?? (await freePort()) })
   const { status, stderr } = await capture([name, 'run', ...options, image, ...INSIDE, 'keep'])
   // Another command may have started the container at the same time.
   if (status === 0 || (await look(name))) return
@@ -68,15 +69,14 @@ export async function ensureContainer(name, { command, words }) {
 
 /**
  * The same options as compose.yaml has.
- * @param {Pick<Engine, 'isPodman'>} engine @param {number} port
+ * @param {{ isPodman: boolean, separatesLabs: boolean, port: number }} settings
  */
-export function runOptions({ isPodman }, port) {
+export function runOptions({ isPodman, separatesLabs, port }) {
   // Podman's own seccomp profile allows namespaces.
   const unconfined = isPodman
     ? ['unmask=ALL']
     : [`seccomp=${join(root, 'deploy/seccomp/halab-lab.json')}`, 'systempaths=unconfined']
-  // Only a class has a public address. Its labs get users of their own.
-  const capabilities = process.env.HALAB_PUBLIC_ORIGIN ? ['SETUID', 'SETGID'] : []
+  const capabilities = separatesLabs ? ['SETUID', 'SETGID'] : []
   return [
     ...['--detach', '--rm', '--init', `--name=${CONTAINER}`, '--cap-drop=ALL'],
     ...capabilities.map((name) => `--cap-add=${name}`),
