@@ -22,6 +22,7 @@ services:
       HALAB_GOGC:
       HALAB_IDLE_MINUTES:
       HALAB_MAX_LABS:
+      HALAB_PROXY_MODE:
       TZ:
     volumes:
       - state:/var/lib/halab

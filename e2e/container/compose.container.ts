@@ -32,7 +32,7 @@ test('docker compose up serves labs to the host’s browser, and the progress su
 })
 
 test('a class needs its two capabilities, and then each lab has a user of its own', async () => {
-  const open = ['halab', 'class', 'open', 'Trial', '--ends', '2h']
+  const open = ['halab', 'class', 'open', 'Trial', '--ends', '+2h']
   await printedLink(compose(['up']))
   await expect(inside(...open)).rejects.toThrow(/labs-share-user[^]*compose\.class\.yaml/)
   await compose(['down'])

@@ -1,18 +1,26 @@
 /** What a learner does with halab's container, however it was started. */
 import { once } from 'node:events'
 import { request, type IncomingMessage } from 'node:http'
+import { stripVTControlCharacters } from 'node:util'
 import { expect, type Page } from '@playwright/test'
 import type { ResultPromise } from 'execa'
 import type { Progress } from '../../src/wire/server-api.ts'
 import { endLab, expectPassed, startLab, type } from '../support/lab.ts'
 
 /** Waits until the command has printed the link to the course. */
-export async function printedLink(command: ResultPromise): Promise<URL> {
-  for await (const line of command.iterable({ preserveNewlines: false })) {
-    const link = /The course is at (\S+)/.exec(String(line))?.[1]
-    if (link) return new URL(link)
-  }
-  throw new Error(`No link was printed:\n${String((await command).stderr)}`)
+export function printedLink(command: ResultPromise): Promise<URL> {
+  return new Promise((resolve, reject) => {
+    let printed = ''
+    command.stdout?.on('data', (chunk) => {
+      printed += String(chunk)
+      const link = /The course is at (\S+)\s/.exec(stripVTControlCharacters(printed))?.[1]
+      if (link) resolve(new URL(link))
+    })
+    command.then(
+      ({ stderr }) => reject(new Error(`No link was printed:\n${String(stderr)}`)),
+      reject,
+    )
+  })
 }
 
 /** Opens the link, and solves `tour` and a lab with a Service by typing. */

@@ -45,8 +45,9 @@ const FILES: Readonly<Record<Name, number>> = { stdout: 1, stderr: 2 }
 
 /** Identifies the file behind an output; undefined for terminals, pipes and sockets. */
 function fileKey(name: Name): string | undefined {
+  if (process[name].isTTY) return undefined
   const found = fstatSync(FILES[name])
-  if (process[name].isTTY || found.isFIFO() || found.isSocket()) return undefined
+  if (found.isFIFO() || found.isSocket()) return undefined
   return `${found.dev}:${found.ino}`
 }
 

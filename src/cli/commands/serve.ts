@@ -66,7 +66,8 @@ export async function serve(
         : 'Ctrl-C stops the server. Your labs keep running; `halab down --all` ends them.',
     )
   }
-  void server.install()
+  // On other systems, labs can run only on kind, and their programs are installed when such a lab is started.
+  if (process.platform === 'linux') void server.install()
   await aborted(signal)
   await server.close()
   return EXIT.done

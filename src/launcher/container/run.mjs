@@ -12,7 +12,7 @@ import { CONTAINER, ensureContainer, INSIDE } from './start.mjs'
 
 /** The user's variables that also hold in the container. Folders are missing, because the container has its own. */
 const PASSED =
-  /^(HALAB_(GOGC|IDLE_MINUTES|LTI_MAX_CLASSES|MAX_LABS|MIRROR_\w+|PUBLIC_ORIGIN)|(NO|FORCE)_COLOR|(GITHUB_)?CODESPACE\w*|(https?|no)_proxy|(HTTPS?|NO)_PROXY)$/
+  /^(HALAB_(GOGC|IDLE_MINUTES|LTI_MAX_CLASSES|MAX_LABS|MIRROR_\w+|PROXY_MODE|PUBLIC_ORIGIN)|(NO|FORCE)_COLOR|(GITHUB_)?CODESPACE\w*|(https?|no)_proxy|(HTTPS?|NO)_PROXY)$/
 
 /**
  * Returns the command's exit status.
