@@ -119,6 +119,7 @@ export const COMMON = [
   'src/nearest.ts',
   'src/paths.ts',
   'src/polling.ts',
+  'src/resources.ts',
   'src/text-file.ts',
   'src/words.ts',
 ]

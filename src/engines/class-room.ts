@@ -1,8 +1,8 @@
 /** Estimates how many labs of a class a machine can run, and what a machine for all of them would need. */
-import { availableParallelism, totalmem } from 'node:os'
+import { coresHere, memoryHere } from '../resources.ts'
 import type { Check } from '../toolchain/index.ts'
+import { counted } from '../words.ts'
 import { labsOn } from './cpu/rule.ts'
-import { freeMemoryBytes } from './machine.ts'
 
 /** Memory of a lab with three control planes and two workers at rest. docs/measurements.md has the measurements. */
 const LAB_BYTES = 1.3e9
@@ -56,7 +56,7 @@ export function roomCheck(room: ClassRoom, { freeBytes, cores }: Machine): Check
     }
   const why =
     limit === 'cores'
-      ? `this machine has ${cores} cores. Its memory holds ${held} labs, and paused labs need no CPU`
+      ? `this machine has ${counted(cores, 'core')}. Its memory holds ${held} labs, and paused labs need no CPU`
       : `only ${(freeBytes / 1e9).toFixed(1)} GB of memory are free`
   const larger = machine
     ? `A machine with ${machine.cores} cores and ${machine.gigabytes} GB of memory can run all ${seats}.`
@@ -72,9 +72,9 @@ export function roomCheck(room: ClassRoom, { freeBytes, cores }: Machine): Check
 export async function diagnoseClass(
   seats: number,
 ): Promise<{ readonly room: ClassRoom; readonly checks: readonly Check[] }> {
+  const { freeBytes, totalBytes } = memoryHere()
   // Not every system reports how much memory is free.
-  const freeBytes = Math.min(await freeMemoryBytes(), totalmem())
-  const machine = { freeBytes, cores: availableParallelism() }
+  const machine = { freeBytes: Math.min(freeBytes, totalBytes), cores: coresHere() }
   const room = classRoom(seats, machine)
   return { room, checks: [roomCheck(room, machine)] }
 }

@@ -1,8 +1,9 @@
 /** Checks, before anything is started, whether this machine can run a lab right now. */
-import { mkdir, readFile, statfs } from 'node:fs/promises'
+import { mkdir, statfs } from 'node:fs/promises'
 import { totalmem } from 'node:os'
 import { HalabError } from '../errors.ts'
 import { stateDir } from '../paths.ts'
+import { memoryHere, moreMemoryHint } from '../resources.ts'
 import type { EngineListing, EngineName } from '../wire/lab.ts'
 import { engineInfo } from './kind/engine-info.ts'
 import { LIMITS as KIND_LIMITS } from './kind/limits.ts'
@@ -62,10 +63,7 @@ export async function requireRoom(engine: EngineName): Promise<void> {
 }
 
 /** Memory that programs can still use without swapping; infinite if the machine does not report it. */
-export async function freeMemoryBytes(): Promise<number> {
-  const meminfo = await readFile('/proc/meminfo', 'utf8').catch(() => '')
-  return Number(/^MemAvailable:\s+(\d+) kB/m.exec(meminfo)?.[1] ?? Infinity) * 1024
-}
+export const freeMemoryBytes = async (): Promise<number> => memoryHere().freeBytes
 
 function requireMemory(available: number, bytes: number): void {
   if (available >= bytes) return
@@ -73,7 +71,7 @@ function requireMemory(available: number, bytes: number): void {
     'no-memory',
     `only ${mebi(available)} of memory are free, a lab needs about ${mebi(bytes)}`,
     {
-      hint: 'end another lab (`halab ls`, `halab down NAME`) or close other programs',
+      hint: `${moreMemoryHint()} If another lab is running, you can also end it (\`halab ls\`, \`halab down NAME\`).`,
     },
   )
 }

@@ -1,5 +1,6 @@
 /** Warns that a submission may have failed only because the machine was too busy. */
-import { availableParallelism, loadavg } from 'node:os'
+import { loadavg } from 'node:os'
+import { coresHere } from '../resources.ts'
 import type { GradeNote } from '../wire/grades.ts'
 import { GRADE_LIMITS } from './limits.ts'
 import type { Outcome } from './outcome.ts'
@@ -7,7 +8,7 @@ import type { Outcome } from './outcome.ts'
 /** A fork bomb gets no such note, because it causes the load itself. */
 export function loadNotes(
   { verdicts, problem }: Outcome,
-  loadPerCore = (loadavg()[0] ?? 0) / availableParallelism(),
+  loadPerCore = (loadavg()[0] ?? 0) / coresHere(),
 ): GradeNote[] {
   if (loadPerCore <= GRADE_LIMITS.busyLoad || problem?.code === 'too-many-processes') return []
   if (verdicts.every(({ status }) => status === 'pass')) return []

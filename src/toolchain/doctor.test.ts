@@ -6,7 +6,6 @@ import type { Machine } from './machine.ts'
 const go = { path: '/go', version: 'go1.26.0', buildCache: '/gocache', moduleCache: '/gomod' }
 
 const files: Readonly<Record<string, string>> = {
-  '/proc/meminfo': 'MemAvailable:    8000000 kB\n',
   '/etc/subuid': 'ann:100000:65536\n',
   '/etc/subgid': 'ann:100000:65536\n',
 }
@@ -25,6 +24,7 @@ function machine(but: Partial<Machine> = {}): Machine {
     read: async (path) => files[path] ?? null,
     problemOf: async () => null,
     freeBytes: async () => 100e9,
+    freeMemoryBytes: () => 8e9,
     portIsFree: async () => true,
     missingBinaries: async () => [],
     missingSets: async () => [],
@@ -48,7 +48,7 @@ test('every problem comes with a hint', async () => {
     platform: 'darwin',
     nodeVersion: '20.0.0',
     exists: () => false,
-    read: async () => 'MemAvailable: 5 kB',
+    freeMemoryBytes: () => 5000,
     problemOf: async () => 'Operation not permitted',
     freeBytes: async () => 5,
     missingBinaries: async () => ['kubectl'],

@@ -1,4 +1,5 @@
 /** Reports what this machine can run, what is missing, and how to get it. */
+import { moreMemoryHint } from '../resources.ts'
 import { checkBinaries, checkDisk, checkExtraPrograms } from './doctor-binaries.ts'
 import {
   checkBubblewrap,
@@ -112,14 +113,13 @@ async function checkClass(machine: Machine): Promise<Finding> {
     : fine(`One learner can use this machine, but not a class. ${message}`, hint)
 }
 
-async function checkMemory({ read }: Machine): Promise<Finding> {
-  const kilobytes = /^MemAvailable:\s+(\d+) kB/m.exec((await read('/proc/meminfo')) ?? '')?.[1]
-  if (!kilobytes) return fine('This system does not report how much memory is free')
-  const free = Number(kilobytes) * 1024
+async function checkMemory({ freeMemoryBytes }: Machine): Promise<Finding> {
+  const free = freeMemoryBytes()
+  if (free === Infinity) return fine('This system does not report how much memory is free')
   if (free >= LAB_MEMORY_BYTES) return fine(`${gigabytes(free)} of memory are free`)
   return wrong(
     `Only ${gigabytes(free)} of memory are free; a lab needs ${gigabytes(LAB_MEMORY_BYTES)}`,
-    'Close programs that use much memory, or give the virtual machine more.',
+    moreMemoryHint(),
   )
 }
 

@@ -6,6 +6,7 @@ import { createServer } from 'node:net'
 import { userInfo } from 'node:os'
 import { join } from 'node:path'
 import { cacheDir, checkoutDir, isPackage } from '../paths.ts'
+import { memoryHere } from '../resources.ts'
 import type { ProgramSet } from '../wire/addons.ts'
 import { isThere, toolchainPlaces } from './bin-dir.ts'
 import { findGo, freeBytes, type Go } from './go-build.ts'
@@ -30,6 +31,7 @@ export interface Machine {
   /** Runs a command. Returns null if the command succeeded, otherwise the last line of its error output. */
   problemOf(argv: readonly string[]): Promise<string | null>
   freeBytes(path: string): Promise<number>
+  freeMemoryBytes(): number
   portIsFree(port: number): Promise<boolean>
   missingBinaries(): Promise<readonly string[]>
   /** Program sets that are not installed yet, because no lab has needed them. */
@@ -53,6 +55,7 @@ export function thisMachine(): Machine {
     read: (path) => readFile(path, 'utf8').catch(() => null),
     problemOf,
     freeBytes,
+    freeMemoryBytes: () => memoryHere().freeBytes,
     portIsFree,
     missingBinaries,
     missingSets: () => missingSets(),

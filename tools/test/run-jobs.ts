@@ -1,11 +1,12 @@
 /** Runs jobs, each once. The output and the evidence of a job that fails stay in a folder of its own. */
 import { appendFileSync } from 'node:fs'
 import { mkdir, mkdtemp, readFile, rm } from 'node:fs/promises'
-import { availableParallelism, tmpdir, totalmem } from 'node:os'
+import { tmpdir } from 'node:os'
 import { delimiter, dirname, join } from 'node:path'
 import { keepArchives } from '../../src/agent/testing/keep-archives.ts'
 import { removeFolder } from '../../src/disk/index.ts'
 import { checkoutDir } from '../../src/paths.ts'
+import { coresHere, memoryHere } from '../../src/resources.ts'
 import { runChild } from './child.ts'
 import { type Job, limitMinutes, titleOf } from './job.ts'
 import { type Tally, tallyOf } from './tally.ts'
@@ -33,7 +34,7 @@ export interface RunOptions {
 /** A lab that boots needs a whole core, or leaders in the labs beside it miss their renewals. It needs up to 2 GB, too. */
 export const AT_ONCE = Math.max(
   1,
-  Math.min(availableParallelism(), Math.floor(totalmem() / 3e9), 8),
+  Math.min(Math.floor(coresHere()), Math.floor(memoryHere().totalBytes / 3e9), 8),
 )
 
 /** Jobs that share the machine run beside their neighbours in the list. Every other job runs alone. */

@@ -1,12 +1,11 @@
 /** `halab grade`: grades submitted work, prints the results, and writes them to files. */
-import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
-import { freeMemoryBytes } from '../../engines/launch.ts'
 import { HalabError } from '../../errors.ts'
 import { contentOf } from '../../grading/gate/index.ts'
 import { loadLab, requireEngine } from '../../grading/labs/load.ts'
 import type { LoadedLab } from '../../grading/labs/loaded-lab.ts'
 import { checkoutDir, stateDir } from '../../paths.ts'
+import { coresHere, memoryHere } from '../../resources.ts'
 import {
   findSubmissions,
   GRADE_LIMITS,
@@ -96,7 +95,7 @@ async function reportOf(
     if (file !== undefined) await mustBeWritable(file)
   const labs = { spec: lab.spec, course, sharedUser }
   await prepareLabsFor(labs, signal)
-  const jobs = Math.min(options.jobs ?? (await defaultJobs()), submissions.length)
+  const jobs = Math.min(options.jobs ?? defaultJobs(), submissions.length)
   const sources = await contentOf(checkoutDir, id, 'namespaces', course)
   const kept = await openKeptGrades(join(stateDir(), 'grades'), `${sources} ${timeoutMs}`)
   note(io, `Grading ${counted(submissions.length, 'submission')} for ${id}, ${jobs} at a time.`)
@@ -121,7 +120,7 @@ function timeoutMsOf({ timeout }: GradeOptions): number {
 }
 
 /** One lab for each core. With more, the times that graders measure would depend on the neighbours. */
-async function defaultJobs(): Promise<number> {
-  const byMemory = (await freeMemoryBytes()) / GRADE_LIMITS.jobBytes
-  return Math.max(1, Math.floor(Math.min(availableParallelism(), byMemory)))
+function defaultJobs(): number {
+  const byMemory = memoryHere().freeBytes / GRADE_LIMITS.jobBytes
+  return Math.max(1, Math.floor(Math.min(coresHere(), byMemory)))
 }

@@ -1,5 +1,5 @@
 /** How many labs the CPU of this machine can run at the same time. `rule.ts` has the rule. */
-import { availableParallelism } from 'node:os'
+import { coresHere } from '../../resources.ts'
 import type { RunSummary } from '../../wire/lab.ts'
 import { labSeconds } from './lab-seconds.ts'
 import { createMeter, type ReadSeconds } from './meter.ts'
@@ -14,9 +14,9 @@ export interface MachineCpu {
   require(next: NextLab, all: readonly RunSummary[]): Promise<void>
 }
 
-/** The CPU of this machine. Node's number of cores follows the process's affinity and quota. Throws `bad-max-labs`. */
+/** The CPU of this machine. Throws `bad-max-labs`. */
 export const cpuHere = (): MachineCpu =>
-  machineCpu(availableParallelism(), maxLabsFrom(process.env['HALAB_MAX_LABS']), labSeconds)
+  machineCpu(coresHere(), maxLabsFrom(process.env['HALAB_MAX_LABS']), labSeconds)
 
 export function machineCpu(cores: number, maxLabs: number | null, read: ReadSeconds): MachineCpu {
   const meter = createMeter(read)

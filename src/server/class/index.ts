@@ -1,7 +1,7 @@
 /** Creates the parts of the server that belong to classes. */
-import { availableParallelism } from 'node:os'
 import { requireSeparateLabs } from '../../engines/launch.ts'
 import { loadLabs } from '../../grading/labs/load.ts'
+import { coresHere } from '../../resources.ts'
 import type { LabOwners } from '../people/lab-owners.ts'
 import type { CourseLesson } from '../pool/course.ts'
 import type { Runs } from '../runs.ts'
@@ -49,7 +49,7 @@ export function createClassParts(options: ClassOptions): ClassParts {
   const activity = createActivity()
   const classLabs = createClassLabs({
     ...{ ...options, classes, activity },
-    cores: availableParallelism(),
+    cores: coresHere(),
     isHere: (person) => sockets.openOf(person) > 0,
     passedOf(person) {
       try {

@@ -2,9 +2,9 @@
  * Installs the system packages and programs of labs while the course is served. This can take minutes, too long for a
  * request, so it happens in the background and the page shows the progress.
  */
-import { availableParallelism } from 'node:os'
 import { HalabError, type ErrorBody } from '../../errors.ts'
 import { pause } from '../../polling.ts'
+import { coresHere } from '../../resources.ts'
 import {
   createEstimate,
   note,
@@ -61,7 +61,7 @@ export interface InstallerOptions {
 export function createInstaller(options: InstallerOptions): Installer {
   const { parts, needsOf, requireSupport, onProgress = () => {} } = options
   const closing = new AbortController()
-  const estimate = createEstimate(availableParallelism())
+  const estimate = createEstimate(coresHere())
   const reported = new WeakSet<ErrorBody>()
   const jobs = createJobs({
     install: (part, given) => parts.install(part, given),

@@ -3,9 +3,9 @@
  * ties each lab to this server. A lab that has not been claimed therefore ends with the server, even if the server is
  * killed.
  */
-import { availableParallelism } from 'node:os'
 import { fitting, takesCpu } from '../../engines/cpu/rule.ts'
 import { errorBody } from '../../errors.ts'
+import { coresHere } from '../../resources.ts'
 import type { AgentClient } from '../../wire/agent-client.ts'
 import type { StartRequest } from '../../wire/server-api.ts'
 import type { CourseLesson } from './course.ts'
@@ -69,7 +69,7 @@ export function createPool(options: PoolOptions): Pool {
     if (await runs.installer?.begin({ lab: next }).catch(() => null)) return
     if (over.signal.aborted || performance.now() < settledMs) return
     // The free memory is measured again, because labs that have just ended no longer use any.
-    const cores = availableParallelism()
+    const cores = coresHere()
     const machine = { freeBytes: await freeBytes(), nowMs: Date.now(), cores, passed: passed() }
     if (!mayPrepare({ runs: all, ...machine })) return
     const lab = { lab: next, engine: 'namespaces' } as const

@@ -1,10 +1,20 @@
 /** The guard in a real control group whose limit the test sets. This needs root, and cgroup v1. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync, mkdirSync, readFileSync, rmdirSync, writeFileSync } from 'node:fs'
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmdirSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { ownMemoryGroup } from './memory-group.ts'
+import { ownMemoryGroup } from '../../../resources.ts'
 import { guardMemory, type Killed } from './memory-guard.ts'
 
 const ROOT = '/sys/fs/cgroup'
@@ -20,7 +30,13 @@ test.runIf(isPossible)('a greedy program is killed before the kernel has to act'
     const child = spawn('sh', ['-c', script], { stdio: 'ignore' })
     return { child, ended: once(child, 'exit') }
   }
-  const group = ownMemoryGroup(ROOT, `4:memory:/${name}\n`) ?? expect.fail('no limit was found')
+  // The files that a process in this group would see.
+  const root = mkdtempSync(join(tmpdir(), 'hl-guard-'))
+  onTestFinished(() => rmSync(root, { recursive: true }))
+  mkdirSync(join(root, 'proc/self'), { recursive: true })
+  writeFileSync(join(root, 'proc/self/cgroup'), `4:memory:/${name}\n`)
+  symlinkSync('/sys', join(root, 'sys'))
+  const group = ownMemoryGroup(root) ?? expect.fail('no limit was found')
   const killed: Killed[] = []
   using _guard = guardMemory(group, (each) => killed.push(each))
 

@@ -3,9 +3,9 @@
  * kernel to kill all processes of a container at once, so one greedy program would otherwise end the whole lab.
  */
 import { basename } from 'node:path'
+import type { MemoryGroup } from '../../../resources.ts'
 import { calledAs, isRunning, readStart, trySignal } from '../../namespaces/proc.ts'
 import { GUARD_LIMITS } from '../limits.ts'
-import type { MemoryGroup } from './memory-group.ts'
 
 export interface Killed {
   readonly program: string
@@ -15,7 +15,6 @@ export interface Killed {
 /** Guards the group until the result is disposed of. */
 export function guardMemory(group: MemoryGroup, onKill: (killed: Killed) => void): Disposable {
   const { marginShare, marginBytes, bytesPerMs, leastPauseMs, mostPauseMs, freeMs } = GUARD_LIMITS
-  const allowedBytes = group.limitBytes - Math.min(marginBytes, marginShare * group.limitBytes)
   /** The program that was killed last. No other one is killed while its memory is still being freed. */
   let dying: { readonly pid: number; readonly atMs: number } | undefined
   let timer: NodeJS.Timeout
@@ -23,6 +22,9 @@ export function guardMemory(group: MemoryGroup, onKill: (killed: Killed) => void
   const look = () => {
     if (dying && (!isRunning(dying.pid) || performance.now() - dying.atMs > freeMs))
       dying = undefined
+    // A Pod can be resized while it runs.
+    const limitBytes = group.limitBytes()
+    const allowedBytes = limitBytes - Math.min(marginBytes, marginShare * limitBytes)
     const leftBytes = allowedBytes - group.usedBytes()
     const victim = leftBytes < 0 && !dying ? largest(group) : undefined
     if (victim && trySignal(victim.pid, 'SIGKILL')) {

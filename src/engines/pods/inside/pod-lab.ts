@@ -8,6 +8,7 @@ import { pipeline } from 'node:stream/promises'
 import { errorBody, HalabError } from '../../../errors.ts'
 import { checkoutDir, runtimeDir, stateDir } from '../../../paths.ts'
 import { poll } from '../../../polling.ts'
+import { ownMemoryGroup } from '../../../resources.ts'
 import { setFolders } from '../../../toolchain/index.ts'
 import { setsToInstall } from '../../../wire/addons.ts'
 import { agentClient } from '../../../wire/agent-client.ts'
@@ -21,7 +22,6 @@ import { labStamp } from '../lab-stamp.ts'
 import { LIMITS } from '../limits.ts'
 import type { StartRequest } from '../pod-api.ts'
 import { guardMemory, killNote } from './memory-guard.ts'
-import { ownMemoryGroup } from './memory-group.ts'
 
 export interface PodLab {
   readonly isStarted: boolean

@@ -1,6 +1,7 @@
 /** How many more labs fit into the place where they run: this machine, or a cluster. */
 import type { ErrorBody } from '../../../errors.ts'
 import type { ClusterRoom } from '../../../engines/pods/template.ts'
+import { moreMemoryHint } from '../../../resources.ts'
 import { LAB_LIMITS } from './limits.ts'
 import { bootsAtOnce, type Room, roomFor } from './room.ts'
 
@@ -37,7 +38,7 @@ export function machineCapacity(freeBytes: number, cores: number, usedCores: num
     shortage: (count) => ({
       code: 'no-memory',
       message: `This machine has no memory for ${moreLabs(count)}`,
-      hint: 'A learner gets a lab when another one is ended. Learners can also run their labs on their own laptops, with `halab join`.',
+      hint: `A learner gets a lab when another one is ended. ${moreMemoryHint()} Learners can also run their labs on their own laptops, with \`halab join\`.`,
     }),
   }
 }
