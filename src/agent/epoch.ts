@@ -109,7 +109,8 @@ export class Epoch implements AsyncDisposable {
       isAtRest: () => this.#lab.isAtRest,
       powerOn: (node) => void rootPower.endReboot(node),
     })
-    const request = { ...requestFor(spec), lab: run.name, gogc: run.gogc, files, io }
+    const { name: lab, gogc, proxyMode: forcedMode } = run
+    const request = { ...requestFor(spec), lab, gogc, forcedMode, files, io }
     return booterOf(run.engine).boot({ ...request, changePower: rootPower.change }, this.signal)
   }
 

@@ -5,7 +5,7 @@
 import { goldenKey } from '../cluster/golden-key.ts'
 import { HalabError } from '../errors.ts'
 import { checkoutDir } from '../paths.ts'
-import { resolveSets } from '../toolchain/index.ts'
+import { forcedProxyMode, resolveSets } from '../toolchain/index.ts'
 import { setsToInstall, type ProgramSet } from '../wire/addons.ts'
 import type { AgentClient } from '../wire/agent-client.ts'
 import type { EngineName } from '../wire/lab.ts'
@@ -58,6 +58,7 @@ export async function launchRun(
   const engine = request.engine ?? 'namespaces'
   const idleMinutes = idleMinutesFrom(process.env['HALAB_IDLE_MINUTES'])
   const gogc = gogcFrom(process.env['HALAB_GOGC'])
+  const proxyMode = forcedProxyMode()
   await requireRoom(engine)
   if (engine !== 'pods') await resolveSets(setsToInstall(request.programs, engine), { signal })
   if (engine === 'kind') await ensureKind(signal)
@@ -78,6 +79,7 @@ export async function launchRun(
     goldenKey: goldenKey(request.programs),
     idleMinutes,
     ...(gogc !== undefined && { gogc }),
+    ...(proxyMode && { proxyMode }),
     programs: request.programs,
     ...(request.pool && { pool: true }),
     ...(request.unattended && { unattended: true }),

@@ -12,7 +12,7 @@ import { requireOwnFolder } from './own-folder.ts'
 import type { ClusterPlace } from './pods/place.ts'
 import { wakeRelay } from './pods/wake-relay.ts'
 import { accepts } from './socket-accepts.ts'
-import type { ProgramSet } from '../wire/addons.ts'
+import type { ProgramSet, ProxyMode } from '../wire/addons.ts'
 import { agentClient, type AgentClient, type ClientName } from '../wire/agent-client.ts'
 import type { RunSummary } from '../wire/lab.ts'
 
@@ -42,6 +42,8 @@ export interface RunFile {
   readonly idleMinutes?: number
   /** GOGC of etcd and the control plane, if it is not halab's default. */
   readonly gogc?: number
+  /** The mode of kube-proxy, if HALAB_PROXY_MODE has named one. */
+  readonly proxyMode?: ProxyMode
   /** Set if the lab belongs to a server's pool. The server holds a connection to the lab until the lab is claimed. */
   readonly pool?: true
   /** Set if the lab has stricter limits, because other learners use this machine, too. */

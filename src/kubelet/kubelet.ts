@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import type { Node } from '../engines/types.ts'
 import type { KubePod } from '../kube/index.ts'
+import type { ProxyMode } from '../wire/addons.ts'
 import { followApiPods } from './api-sync/api-pods.ts'
 import type { ApiPods } from './api-sync/api-pods.ts'
 import { createEventWriter } from './api-sync/events.ts'
@@ -24,7 +25,7 @@ import { createTokenReviews, NO_TOKENS } from './server/token-review.ts'
 import { configDocument, timersOf } from './settings/index.ts'
 import { type Preset, readStart } from './start.ts'
 import { createMeter } from './usage/index.ts'
-import { createApiObjects, createTokens, createVolumes } from './volumes/index.ts'
+import { createApiObjects, createTokens, createVolumes, withIptablesMode } from './volumes/index.ts'
 import type { ApiObjects } from './volumes/index.ts'
 
 export interface KubeletOptions {
@@ -41,6 +42,8 @@ export interface KubeletOptions {
   readonly socketDir: string
   /** Called with each line of the kubelet's log. */
   readonly onLog?: (line: string) => void
+  /** The mode of kube-proxy that works on this kernel. */
+  readonly proxyMode?: ProxyMode | undefined
   readonly facts?: Partial<NodeFacts>
   /** These override the timers of the configuration file. */
   readonly timers?: Partial<KubeletTimers>
@@ -83,12 +86,14 @@ export async function startKubelet(options: KubeletOptions): Promise<Kubelet> {
   const objects = createApiObjects(client, signal)
   const services = createServices(client, shared)
   const tokens = createTokens(client, signal)
+  const report = (message: string) => events.writeOfNode('Normal', 'OtherProxyMode', message)
+  const inVolumes = options.proxyMode === 'iptables' ? withIptablesMode(objects, report) : objects
   let api: ApiPods | undefined
   const pods = createPods({
     node,
     runtime,
     journal,
-    volumes: createVolumes({ node, objects, tokens, allocatable: facts }),
+    volumes: createVolumes({ node, objects: inVolumes, tokens, allocatable: facts }),
     objects,
     services,
     allocatable: facts,

@@ -29,7 +29,7 @@ const CONTAINER_HINT =
   'If halab runs in a container, start that container with more rights: with Docker, use --security-opt seccomp=unconfined --security-opt systempaths=unconfined.'
 
 /** If halab runs as root, its labs still run under unprivileged uids, so the checks use one of these, too. */
-async function tryInLab(machine: Machine, argv: readonly string[]): Promise<string | null> {
+export async function tryInLab(machine: Machine, argv: readonly string[]): Promise<string | null> {
   if (!machine.isRoot) return machine.problemOf([...IN_A_LAB, ...argv])
   const ids = await rootLabIds(machine)
   if (!ids) return NO_ROOT_IDS.message
@@ -65,7 +65,7 @@ export async function forbiddingSetting(
  * Returns a finding if a check cannot be carried out, because its program is missing or namespaces do not work. Returns
  * null if it can.
  */
-async function untriable(machine: Machine, name?: string): Promise<Finding | null> {
+export async function untriable(machine: Machine, name?: string): Promise<Finding | null> {
   const missing = missingPackages(['lab'], machine.exists).filter((each) => each.name === name)
   if (missing.length > 0)
     return wrong(

@@ -8,6 +8,7 @@ import {
   checkLinks,
   checkNamespaces,
 } from './doctor-kernel.ts'
+import { checkServices } from './doctor-services.ts'
 import { failurePath, failureText, recentFailure } from './failed-install.ts'
 import { fine, wrong, type Check, type Finding } from './finding.ts'
 import { checkLabUsers } from './lab-users.ts'
@@ -33,6 +34,7 @@ export const doctorChecks: Readonly<Record<string, (machine: Machine) => Promise
   bubblewrap: checkBubblewrap,
   links: checkLinks,
   filter: checkFilter,
+  services: checkServices,
   devices: checkDevices,
   'lab-users': checkClass,
   memory: checkMemory,
@@ -50,6 +52,7 @@ const OF_LINUX = [
   'bubblewrap',
   'links',
   'filter',
+  'services',
   'devices',
   'lab-users',
 ]

@@ -38,6 +38,9 @@ export type Addon =
   | 'linkerd'
   | 'linkerd-ha'
 
+/** How kube-proxy writes its rules. */
+export type ProxyMode = 'nftables' | 'iptables'
+
 export const ADDONS: Readonly<Record<Addon, AddonFacts>> = {
   'kube-proxy': { needs: [], programs: [] },
   dns: { needs: ['kube-proxy'], programs: ['coredns'] },

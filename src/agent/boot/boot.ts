@@ -11,7 +11,7 @@ import type { AgentCredentials, ClusterFiles, ClusterSpec, NodeKit } from '../..
 import { ENDPOINT, ETCD_DATA, PORTS } from '../../cluster/facts.ts'
 import type { Cluster, Engine, EngineIo, Node } from '../../engines/types.ts'
 import { settleAll } from '../../engines/settle-all.ts'
-import type { Addon } from '../../wire/addons.ts'
+import type { Addon, ProxyMode } from '../../wire/addons.ts'
 import type { NodeName } from '../../wire/lab.ts'
 import { LIMITS } from '../limits.ts'
 import type { PowerChange } from '../units/index.ts'
@@ -37,6 +37,7 @@ export interface BootOptions {
   readonly addons?: readonly Addon[]
   /** GOGC of etcd and the control plane, if it is not halab's default. */
   readonly gogc?: number | undefined
+  readonly proxyMode?: ProxyMode | undefined
   readonly binaries: string
   /**
    * Path of the golden snapshot that etcd starts from. If absent, etcd starts empty, which is how the golden snapshot
@@ -169,7 +170,7 @@ interface Beginning {
  */
 function nodeStarter(
   { making, services, servers }: Beginning,
-  { spec, addons = [], gogc, socketDir, io, changePower }: BootOptions,
+  { spec, addons = [], gogc, proxyMode, socketDir, io, changePower }: BootOptions,
 ) {
   return async (node: Node, manifests: readonly string[]): Promise<void> => {
     const [files] = await Promise.all([making, node.powerOn()])
@@ -180,6 +181,7 @@ function nodeStarter(
       topology: spec.topology,
       addons,
       gogc,
+      proxyMode,
       credentials: files.agent,
       units: unitsOf(node, spec),
       socketDir,

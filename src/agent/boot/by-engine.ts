@@ -2,11 +2,12 @@
 import { copyFile } from 'node:fs/promises'
 import { namespacesEngine } from '../../engines/namespaces/index.ts'
 import { paths } from '../../engines/namespaces/paths.ts'
+import { proxyModeHere } from '../../engines/namespaces/proxy-mode.ts'
 import type { EngineIo } from '../../engines/types.ts'
 import type { ClusterSpec } from '../../cluster/index.ts'
 import { releaseOf } from '../../cluster/releases.ts'
 import type { ClusterStart, LabSpec } from '../../grading/index.ts'
-import type { Addon } from '../../wire/addons.ts'
+import { type Addon, type ProxyMode, withNeeded } from '../../wire/addons.ts'
 import type { EngineName } from '../../wire/lab.ts'
 import { bootCluster, type BootedCluster, type ChangePower } from './boot.ts'
 import type { FilesMaker } from './cluster-files.ts'
@@ -18,6 +19,8 @@ export interface BootRequest {
   readonly addons: readonly Addon[]
   /** GOGC of etcd and the control plane, if it is not halab's default. */
   readonly gogc?: number | undefined
+  /** The mode of kube-proxy, if the kernel should not decide it. */
+  readonly forcedMode?: ProxyMode | undefined
   /** Makes the cluster's files. The boot disposes of this object. */
   readonly files: FilesMaker
   readonly io: EngineIo
@@ -48,8 +51,10 @@ const GOLDEN_COPY = `${paths.lab}/golden.db`
 
 const IN_NAMESPACES: Booter = {
   keep: (key) => copyFile(`${paths.golden}/${key}.db`, GOLDEN_COPY),
-  async boot({ spec, begins, addons, gogc, files, io, changePower }, signal) {
-    const common = { engine: namespacesEngine, spec, addons, gogc, io, changePower }
+  async boot(request, signal) {
+    const { spec, begins, addons, gogc, files, io, changePower } = request
+    const proxyMode = await proxyModeOf(request)
+    const common = { engine: namespacesEngine, spec, addons, gogc, proxyMode, io, changePower }
     const socketDir = paths.sockets
     if (begins === 'running') {
       const from = { files, binaries: paths.binaries, goldenPath: GOLDEN_COPY }
@@ -62,6 +67,17 @@ const IN_NAMESPACES: Booter = {
     ])
     return bootEmpty({ ...common, socketDir }, signal)
   },
+}
+
+/** Undefined for a lab without kube-proxy. Throws `no-proxy-mode`. */
+async function proxyModeOf(request: BootRequest): Promise<ProxyMode | undefined> {
+  if (!withNeeded(request.addons).includes('kube-proxy')) return undefined
+  try {
+    return await proxyModeHere(request.forcedMode)
+  } catch (error) {
+    await request.files[Symbol.asyncDispose]()
+    throw error
+  }
 }
 
 const BOOTERS: Readonly<Record<EngineName, Booter>> = {

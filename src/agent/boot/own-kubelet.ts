@@ -5,6 +5,7 @@ import type { Node } from '../../engines/types.ts'
 import { createKubeClient } from '../../kube/index.ts'
 import { installedKubeletVersion } from '../../kubelet/common/installed-version.ts'
 import { type ContainerRuntime, type Kubelet, startKubelet } from '../../kubelet/index.ts'
+import type { ProxyMode } from '../../wire/addons.ts'
 import type { Init } from '../units/index.ts'
 
 export interface KubeletSetting {
@@ -13,6 +14,7 @@ export interface KubeletSetting {
   readonly kubelet?: KubeletCredentials
   readonly units: readonly Unit[]
   readonly socketDir: string
+  readonly proxyMode?: ProxyMode | undefined
   /** Resolves when the API server that the node's kubelet uses is up. The kubelet starts to use it only then. */
   readonly serverUp?: Promise<void>
 }
@@ -32,7 +34,7 @@ export function startKubeletOf(
   { init, runtime, flags }: Starter,
   options: KubeletSetting,
 ): Promise<Kubelet> {
-  const { kubelet: issued, credentials, serverUp, socketDir } = options
+  const { kubelet: issued, credentials, serverUp, socketDir, proxyMode } = options
   const admin = () =>
     createKubeClient({
       server: `https://${node.address}:${PORTS.api}`,
@@ -45,6 +47,7 @@ export function startKubeletOf(
     flags,
     serverUp,
     socketDir,
+    proxyMode,
     preset: issued && { certificate: issued.kubeletClient.cert, admin },
     facts: {
       bootId: asUuid(init.journal.boots.at(-1)?.id ?? runtime.bootId),

@@ -23,6 +23,7 @@ import type { Tokens } from './tokens.ts'
 export { createApiObjects } from '../environment/api-objects.ts'
 export type { ApiObjects } from '../environment/api-objects.ts'
 export { containerMounts } from './mounts.ts'
+export { withIptablesMode } from './proxy-fallback.ts'
 export { unmountedFlags } from './unmounted.ts'
 export { createTokens } from './tokens.ts'
 

@@ -15,7 +15,7 @@ export async function bootEmpty(
   options: Omit<BootOptions, 'files' | 'binaries' | 'goldenPath'>,
   signal: AbortSignal,
 ): Promise<BootedCluster> {
-  const { engine, spec, addons = [], gogc, socketDir, io, changePower } = options
+  const { engine, spec, addons = [], gogc, proxyMode, socketDir, io, changePower } = options
   await using undo = new AsyncDisposableStack()
   const cluster = undo.use(await engine.start(spec.topology, io, signal))
   const nodes = [...cluster.nodes.values()]
@@ -30,7 +30,7 @@ export async function bootEmpty(
       await node.powerOn()
       await placeFiles(node, machineFiles(node, spec, sshKey))
       const service = createNodeServices(node, {
-        ...{ topology: spec.topology, addons, gogc, socketDir },
+        ...{ topology: spec.topology, addons, gogc, proxyMode, socketDir },
         credentials: authorities.credentials,
         units: enabledUnits(node, spec),
         process: (event) => io.process(event),
