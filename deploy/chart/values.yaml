@@ -13,6 +13,10 @@ publicOrigin: ''
 # The address on which the server listens if publicOrigin is set. In a cluster with IPv6, use '::'.
 listenAddress: 0.0.0.0
 
+service:
+  # Some load balancers take their settings from here, such as the path of their health check: /healthz.
+  annotations: {}
+
 ingress:
   # The host is that of publicOrigin. The controller must pass on WebSockets, and must not buffer responses.
   enabled: false
@@ -29,6 +33,12 @@ persistence:
   storageClass: null
   # A claim of your own, which `helm uninstall` does not delete.
   existingClaim: ''
+
+# The server's user and group, and the group that gets its volume. With null, the field is left out, so that a cluster
+# that assigns these itself, as OpenShift does, can do so.
+runAsUser: 1000
+runAsGroup: 1000
+fsGroup: 1000
 
 # For the server and its relay to the labs. There is no CPU limit, because throttling would delay the terminals.
 resources:

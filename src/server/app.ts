@@ -58,6 +58,12 @@ export interface AppOptions {
   readonly answerBy: (receive: RequestListener) => void
 }
 
+/**
+ * For probes and for the load balancers of clouds, which call a Pod under its address. This is the only path that answers
+ * to every host name, so its answer must stay a fixed word.
+ */
+const HEALTH_PATH = '/healthz'
+
 export async function createApp(options: AppOptions): Promise<FastifyInstance> {
   const { context, dist, pages, headers, log, servers, answerBy, onRoute } = options
   let receive: RequestListener | undefined
@@ -83,6 +89,7 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
     reply.headers(headers)
     const area = areaOf(request)
     if (area !== 'open') reply.header('cache-control', 'no-store')
+    if (request.routeOptions.url === HEALTH_PATH) return
     guard(
       { kind: 'request', method: request.method, area, headers: request.headers },
       context.addresses,
@@ -131,6 +138,7 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
   classRoutes(app, context)
   classDataRoutes(app, context)
   classLabRoutes(app, context)
+  app.get(HEALTH_PATH, ALLOW.everyone, (_request, reply) => reply.type('text/plain').send('ok\n'))
   app.get('/metrics', ALLOW.owner, async (_request, reply) => {
     const { registry } = context.metrics
     return reply.type(registry.contentType).send(await registry.metrics())

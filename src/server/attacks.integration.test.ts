@@ -238,6 +238,14 @@ test.each([
   expect((await fixture.api(`halab-${fixture.server.port}=x`, method, path)).status).not.toBe(200)
 })
 
+test('only the health path answers under the address of a Pod, and only with a fixed word', async () => {
+  const headers = { host: '10.244.0.7:4321' }
+  expect(await fixture.ask('/healthz', { headers })).toMatchObject({ status: 200, text: 'ok\n' })
+  for (const path of ['/', '/healthz/', '/healthz/../api/runs', '/api/runs?/healthz'])
+    expect((await fixture.ask(path, { headers })).json.error?.code, path).toBe('bad-host')
+  expect((await fixture.ask('/healthz', { method: 'POST', headers })).status).toBe(403)
+})
+
 const HOSTILE: readonly [string, Record<string, string>, number, string][] = [
   ['a hostile Origin', { origin: 'http://evil.example' }, 403, 'bad-origin'],
   ['the Origin null', { origin: 'null' }, 403, 'bad-origin'],

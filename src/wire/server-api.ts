@@ -29,6 +29,7 @@
  *   POST   /api/progress/reset             Progress, empty
  *   PUT    /api/progress/lessons/ID {state: 'seen' | 'done'}
  *   PUT    /api/progress/lessons/ID/questions/ID   QuestionAnswer
+ *   GET    /healthz                        `ok`; without a session, and under every host name
  *   GET    /metrics                        Prometheus text
  *   WS     /ws/runs/NAME/events            AgentEvent as text frames
  *   WS     /ws/runs/NAME/terminals/ID      lab-term.v1; subprotocols `lab-term.v1`, `ticket.…`

@@ -25,16 +25,15 @@ labels: {{- include "halab.labels" . | nindent 2 }}
 {{- define "halab.probe" -}}
 {{- if .Values.publicOrigin -}}
 httpGet:
-  path: /
+  path: /healthz
   port: http
-  # The server refuses all other names, including the address of its Pod.
-  httpHeaders:
-    - name: Host
-      value: {{ include "halab.host" . | quote }}
 {{- else -}}
 # The server listens only on the Pod's loopback interface, which the kubelet cannot reach.
 exec:
-  command: [bash, -c, ': </dev/tcp/127.0.0.1/4321']
+  command:
+    - bash
+    - -c
+    - 'exec 3<>/dev/tcp/127.0.0.1/4321 && printf "GET /healthz HTTP/1.0\r\n\r\n" >&3 && read -r _ status _ <&3 && [ "$status" = 200 ]'
 {{- end }}
 timeoutSeconds: 10
 {{- end }}

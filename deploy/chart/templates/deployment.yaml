@@ -24,10 +24,13 @@ spec:
       # The relay to the labs outlives the command that starts it. This gives the Pod a PID 1 that reaps such processes.
       shareProcessNamespace: true
       securityContext:
-        runAsUser: 1000
-        runAsGroup: 1000
+        {{- range $field := list "runAsUser" "runAsGroup" "fsGroup" }}
+        {{- $id := index $.Values $field }}
+        {{- if not (kindIs "invalid" $id) }}
+        {{ $field }}: {{ int64 $id }}
+        {{- end }}
+        {{- end }}
         runAsNonRoot: true
-        fsGroup: 1000
         # Otherwise each start would make the server's private files readable by their group.
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:

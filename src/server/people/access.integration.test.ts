@@ -41,10 +41,12 @@ test('every route and every WebSocket has a rule, except the files of the lesson
   const open = [...rules].filter(([, access]) => access === 'everyone').map(([route]) => route)
   expect(open.sort()).toEqual([
     'GET /api/join',
+    'GET /healthz',
     'GET /lti/jwks',
     'GET /lti/login',
     'GET /lti/register',
     'HEAD /api/join',
+    'HEAD /healthz',
     'POST /api/join',
     'POST /api/join/return',
     'POST /api/session',
