@@ -9,12 +9,15 @@ interface EngineIoOptions {
   /** Whether the lab has booted. Until then, nobody can use its nodes. */
   isBooted(): boolean
   readonly isAtRest: () => boolean
+  /** Whether the kernel has just killed a program for lack of memory. */
+  readonly ranOutOfMemory: () => boolean
   /** Powers a node on, and records that as done by the learner. */
   powerOn(node: NodeName): void
 }
 
 /** Records what an engine reports about its nodes as evidence. */
-export function engineIo({ log, reach, isBooted, isAtRest, powerOn }: EngineIoOptions): EngineIo {
+export function engineIo(options: EngineIoOptions): EngineIo {
+  const { log, reach, isBooted, isAtRest, ranOutOfMemory, powerOn } = options
   return {
     stage: reach,
     isAtRest,
@@ -25,6 +28,9 @@ export function engineIo({ log, reach, isBooted, isAtRest, powerOn }: EngineIoOp
         ...(signal && { signal }),
         ...(by && { by }),
       })
+      if (signal !== 'SIGKILL' || by || !ranOutOfMemory()) return
+      const text = `Memory ran out, so the kernel killed ${component} on ${node}. End other labs, or give the machine or its container more memory`
+      log.append({ kind: 'note', topic: 'out-of-memory', text })
     },
     // Record this as done by the learner. The node has shut down by itself, and only the learner could have caused
     // that. If a boot fails, its nodes end, too, and that is not the learner's doing.

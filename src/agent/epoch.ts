@@ -17,6 +17,7 @@ import { endpointWriter } from './endpoint-writer.ts'
 import { engineIo } from './engine-io.ts'
 import type { Lab } from './lab.ts'
 import { warnOfNoEffect } from './no-effect/index.ts'
+import { watchOomKills } from './oom-kills.ts'
 import type { Pace } from './pace/pace.ts'
 import { pauseCluster, type PausedCluster } from './pause-cluster.ts'
 import { type Recorder, type RecorderOptions, startRecorder } from './recorder/index.ts'
@@ -107,6 +108,7 @@ export class Epoch implements AsyncDisposable {
       reach: (name) => this.#shared.status.reach(name),
       isBooted: () => this.#lab.booted !== undefined,
       isAtRest: () => this.#lab.isAtRest,
+      ranOutOfMemory: watchOomKills(this.signal),
       powerOn: (node) => void rootPower.endReboot(node),
     })
     const { name: lab, gogc, proxyMode: forcedMode } = run

@@ -7,6 +7,11 @@ export const LIMITS = {
   evidenceFlushMs: 50,
   /** The log's index contains a byte offset for each block of this many lines. */
   evidenceLinesAMark: 1000,
+  /**
+   * How often the kernel's count of kills for lack of memory is read. An exit is reported within this time, and an older
+   * kill elsewhere on the machine must not be blamed for it.
+   */
+  oomSampleMs: 3000,
   /** Time limit for a probe. A probe that takes longer has failed, as it would for a client with a short timeout. */
   probeTimeoutMs: 1000,
   writeEveryMs: 250,
