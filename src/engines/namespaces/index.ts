@@ -148,16 +148,17 @@ async function installPrograms(): Promise<void> {
   for (const [program, names] of Object.entries(links))
     for (const name of names)
       await symlink(program, `${paths.programs}/${name}`).catch(() => undefined)
-  await copyCurl()
+  await Promise.all(['curl', 'dig'].map(copyConfined))
 }
 
 /**
- * From Ubuntu 25.10 on, AppArmor does not let /usr/bin/curl read certificates such as /etc/kubernetes/pki/ca.crt. Its
- * profile applies to that path only, so nodes get a copy. A curl in /usr/local/bin has no profile, and is not hidden.
+ * From Ubuntu 25.10 on, AppArmor does not let /usr/bin/curl read certificates such as /etc/kubernetes/pki/ca.crt. Ubuntu
+ * 26.04 confines /usr/bin/dig, too. A profile applies to its path only, so nodes get a copy. A program in /usr/local/bin
+ * has no profile, and is not hidden.
  */
-async function copyCurl(): Promise<void> {
-  if (existsSync('/usr/bin/curl') && !existsSync('/usr/local/bin/curl'))
-    await copyFile('/usr/bin/curl', `${paths.programs}/curl`)
+async function copyConfined(name: string): Promise<void> {
+  if (existsSync(`/usr/bin/${name}`) && !existsSync(`/usr/local/bin/${name}`))
+    await copyFile(`/usr/bin/${name}`, `${paths.programs}/${name}`)
 }
 
 /**

@@ -10,6 +10,10 @@ import { macOf } from './network.ts'
 import { childrenOf, isRunning, trySignal } from './proc.ts'
 
 const BRIDGE = 'cni0'
+/** The number of the system call sethostname, from the kernel's asm/unistd.h. */
+const SETHOSTNAME = process.arch === 'arm64' ? 161 : 170
+/** Not every distribution has the program `hostname`, and /proc/sys/kernel/hostname is only for the machine's root. */
+const SET_HOSTNAME = `perl -e 'exit(syscall(${SETHOSTNAME}, $ARGV[0], length $ARGV[0]) != 0)' --`
 
 export interface PodNetwork {
   create(spec: SandboxSpec): Promise<Sandbox>
@@ -133,7 +137,7 @@ function hold(nodePid: number, hostname: string): Promise<Holder> {
       ...['unshare', '--net', '--uts', '/bin/sh', '-c'],
       // This shell waits for input that never comes. It gives itself a name that shows neither its Pod nor that it is a
       // shell, so a command on the node that kills programs by name does not kill it by mistake.
-      'read -r name; hostname "$name"; printf pause 2>/dev/null >/proc/$$/comm; echo up; read -r _',
+      `read -r name; ${SET_HOSTNAME} "$name" || exit; printf pause 2>/dev/null >/proc/$$/comm; echo up; read -r _`,
     ],
     { stdio: ['pipe', 'pipe', 'ignore'], env: { PATH: '/usr/sbin:/usr/bin:/sbin:/bin' } },
   )
