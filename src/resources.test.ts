@@ -4,12 +4,11 @@ import { dirname, join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { coresHere, memoryHere, moreMemoryHint, ownMemoryGroup } from './resources.ts'
 
-const host = vi.hoisted(() => ({ bytes: 16_000_000, cores: 8, usable: 8 }))
+const host = vi.hoisted(() => ({ bytes: 16_000_000, usable: 8 }))
 vi.mock(import('node:os'), async (original) => ({
   ...(await original()),
   totalmem: () => host.bytes,
   availableParallelism: () => host.usable,
-  cpus: () => new Array<never>(host.cores),
 }))
 const HOST = { totalBytes: host.bytes, freeBytes: 10_240_000 }
 
@@ -24,6 +23,7 @@ function machineWith(own: string, groups: Files, availableKb = 10_000): string {
     writeFileSync(join(root, path), `${text}\n`)
   }
   write('proc/self/cgroup', own)
+  write('proc/self/status', 'Cpus_allowed:\t00000000,000000ff\nCpus_allowed_list:\t0-7')
   write('proc/meminfo', `MemFree: 1 kB\nMemAvailable:   ${availableKb} kB`)
   for (const [name, text] of Object.entries(groups)) write(`sys/fs/cgroup/${name}`, text)
   return root
@@ -124,7 +124,9 @@ test('a quota stays a fraction where Node rounds it down, and a smaller affinity
   onTestFinished(() => void (host.usable = 8))
   const withQuota = (quota: string) => machineWith('0::/', { ...UNIFIED, 'cpu.max': quota })
   expect(coresHere(withQuota('250000 100000'))).toBe(2.5)
-  expect(coresHere(withQuota('600000 100000'))).toBe(2)
+  const pinned = withQuota('250000 100000')
+  writeFileSync(join(pinned, 'proc/self/status'), 'Cpus_allowed:\t11\n')
+  expect(coresHere(pinned)).toBe(2)
 })
 
 test('the hint names what limits the memory', () => {

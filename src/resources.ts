@@ -3,7 +3,7 @@
  * host, so the limits of the process's control group and of the groups above it count, too (cgroup v1 and v2).
  */
 import { existsSync, readFileSync } from 'node:fs'
-import { availableParallelism, cpus, totalmem } from 'node:os'
+import { availableParallelism, totalmem } from 'node:os'
 import { join } from 'node:path'
 import { isInContainer } from './paths.ts'
 
@@ -57,8 +57,13 @@ export function ownMemoryGroup(root = '/'): MemoryGroup | undefined {
 export function coresHere(root = '/'): number {
   const quota = Math.min(...groupFolders(root, 'cpu').map(quotaOf))
   const usable = availableParallelism()
-  // Node sees some quotas itself, and rounds them down.
-  return quota >= usable + 1 ? usable : Math.min(quota, Math.max(usable, cpus().length))
+  if (quota >= usable + 1) return usable
+  // Node sees some quotas itself and rounds them down, so its number may be less than the affinity allows.
+  const mask = /^Cpus_allowed:\s+(\S+)/m.exec(read(root, 'proc/self/status'))?.[1] ?? '0'
+  const allowed = BigInt(`0x${mask.replaceAll(',', '')}`)
+    .toString(2)
+    .replaceAll('0', '').length
+  return Math.min(quota, Math.max(usable, allowed))
 }
 
 /** A sentence for hints: how to give halab more memory than it has now. */
