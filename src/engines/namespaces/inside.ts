@@ -3,6 +3,7 @@
  * environment may come from a Pod, so it must not be given to nsenter, which runs outside the node: nsenter would load
  * the libraries in the Pod's LD_PRELOAD there, and would itself be searched for in the Pod's PATH.
  */
+import { LAB_LIMITS } from './limits.ts'
 
 export interface Inside {
   /** A folder on the node. */
@@ -14,8 +15,12 @@ export interface Inside {
  * Shell script that sets the environment and starts the program. Each setting is passed as the value of a numbered
  * variable, so it has no effect until the program starts. The script's arguments do not contain the settings, so they
  * are not visible in process lists while the shell waits.
+ *
+ * If memory runs out, the kernel should kill the programs of nodes before the agent, which can then report that. Otherwise
+ * the agent is among the largest processes, and the lab ends with it.
  */
 const ENTER = `
+echo ${LAB_LIMITS.inClass.oomScore} 2>/dev/null >/proc/self/oom_score_adj
 cd "$1" || exit
 n=$2
 shift 2
