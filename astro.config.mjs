@@ -5,6 +5,7 @@ import { defineConfig } from 'astro/config'
 import { chunkGroups } from './src/site/chunks.ts'
 import { foldedBlocks } from './src/site/folded-blocks.ts'
 import { modules } from './src/site/modules.ts'
+import { publishedCopy } from './src/site/published-copy.ts'
 import { runButtons } from './src/site/run-buttons.ts'
 import { wholeWords } from './src/site/whole-words.ts'
 
@@ -14,14 +15,10 @@ const override = (/** @type {string} */ name) => `./src/site/overrides/${name}.a
 const hasLessons = (/** @type {string} */ directory) =>
   existsSync(directory) && readdirSync(directory).some((name) => /\.mdx?$/.test(name))
 
-/**
- * Address at which a copy without a server is published. Some links, such as the one to the preview image, must contain
- * the whole address.
- */
+/** Address at which a copy without a server is published. */
 const site = process.env['HALAB_SITE']
 
 export default defineConfig({
-  ...(site && { site }),
   srcDir: './src/site',
   publicDir: './src/site/public',
   devToolbar: { enabled: false },
@@ -37,6 +34,7 @@ export default defineConfig({
     },
   },
   integrations: [
+    ...(site ? [publishedCopy(site)] : []),
     starlight({
       title: 'halab',
       description:

@@ -59,7 +59,8 @@ async function build(signal: AbortSignal | undefined): Promise<void> {
   const child = spawn(process.execPath, [astro, 'build'], {
     cwd: checkoutDir,
     stdio: ['ignore', 'pipe', 'pipe'],
-    env: { ...process.env, ASTRO_TELEMETRY_DISABLED: '1', NODE_ENV: 'production' },
+    // With HALAB_SITE, the pages would never ask the server.
+    env: { ...process.env, HALAB_SITE: '', ASTRO_TELEMETRY_DISABLED: '1', NODE_ENV: 'production' },
     ...(signal && { signal }),
   })
   let said = ''

@@ -1,6 +1,7 @@
 /** The lessons in reading order, for the front page, the line above a lesson's title and the progress line. */
 import { getCollection } from 'astro:content'
 import { mistakeInPart, splitFacts } from '../wire/lesson-parts.ts'
+import { onSite } from './base.ts'
 import { type Module, modules } from './modules.ts'
 import type { CourseOutline, OutlineLesson } from './progress/outline.ts'
 
@@ -36,7 +37,7 @@ export async function courseModules(): Promise<readonly CourseModule[]> {
       const asked = [...source.matchAll(/<Question\s[^>]*?\bid="([^"]+)"/g)]
       const questions = asked.map(([, question = '']) => question)
       const split = splitFacts(entry, pages)
-      return { id, href: `/${id}/`, title, description, lab, minutes, questions, ...split }
+      return { id, href: onSite(`/${id}/`), title, description, lab, minutes, questions, ...split }
     }
     const lessons = pages.filter(({ reference }) => !reference).map(read)
     const references = pages.filter(({ reference }) => reference).map(read)

@@ -6,6 +6,7 @@ import {
   type Remark,
   type Review,
 } from '../../../labs/design-review/rules/index.ts'
+import { onSite } from '../base.ts'
 import { el } from '../elements/dom.ts'
 
 export type LessonTitles = Readonly<Record<Lesson, string>>
@@ -21,7 +22,7 @@ export function resultList({ findings, risks }: Review, titles: LessonTitles): H
 
 function item(kind: string, name: string, remark: Remark, titles: LessonTitles): HTMLElement {
   const { reason, choices, lesson, section } = remark
-  const href = `/${lesson}/${section ? `#${section}` : ''}`
+  const href = onSite(`/${lesson}/${section ? `#${section}` : ''}`)
   const link = el('a', { href }, `Lesson: ${titles[lesson]}`)
   const labels = choices.map((id) => CHOICES[id].label).join(' + ')
   return el(

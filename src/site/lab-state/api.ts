@@ -80,6 +80,8 @@ export function socketUrl(path: string): string {
 }
 
 async function request(path: string, init: RequestInit): Promise<Response> {
+  // A published copy has no server, and `/api` on its host may belong to another site.
+  if (import.meta.env.SITE) throw new HalabError('no-api', 'No halab server here')
   try {
     return await fetch(`/api${path}`, { ...init, credentials: 'same-origin' })
   } catch (cause) {

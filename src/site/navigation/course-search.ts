@@ -46,7 +46,8 @@ class CourseSearch extends HTMLElement {
   #open() {
     this.#dialog?.showModal()
     this.#input?.focus()
-    const index = '/pagefind/pagefind.js'
+    // Every page loads this file, and `onSite` would add another one.
+    const index = `${import.meta.env.BASE_URL}pagefind/pagefind.js`
     this.#pagefind ??= import(/* @vite-ignore */ index) as Promise<Pagefind>
   }
 

@@ -5,6 +5,7 @@
 import { readFileSync, readdirSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { parseRecording } from '../../recording/index.ts'
+import { onSite } from '../base.ts'
 import { type Playback, playbackOf } from './playback.ts'
 
 /**
@@ -15,7 +16,7 @@ const FOLDER = 'src/site/public/recordings'
 const ENDING = '.jsonl.gz'
 
 /** Address of a recording on the site. */
-export const addressOf = (name: string): string => `/recordings/${name}${ENDING}`
+export const addressOf = (name: string): string => onSite(`/recordings/${name}${ENDING}`)
 
 export function recordingNames(): readonly string[] {
   return readdirSync(FOLDER)
