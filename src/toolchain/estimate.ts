@@ -4,7 +4,8 @@
  */
 import { costOf, MEASURED_CORES } from './costs.ts'
 import type { Progress, Way } from './progress.ts'
-import { programSets, upstreams } from './versions.ts'
+import { assetOf } from './publisher.ts'
+import { programSets, thisArch, upstreams } from './versions.ts'
 
 export interface Estimate {
   see(progress: Progress): void
@@ -36,7 +37,7 @@ const unitsOf = (way: Way, programs: readonly string[]): number =>
 
 const hasDownload = (program: string): boolean =>
   [...upstreams, ...Object.values(programSets)].some(
-    ({ binaries, download }) => program in binaries && download !== undefined,
+    (upstream) => program in upstream.binaries && assetOf(upstream, program, thisArch()) !== null,
   )
 
 const sum = (a: Sample, b: Sample): Sample => ({ units: a.units + b.units, ms: a.ms + b.ms })

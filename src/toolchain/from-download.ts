@@ -5,7 +5,7 @@ import { promisify } from 'node:util'
 import { HalabError, errorBody } from '../errors.ts'
 import { diskFull, downloadVerified, isUnreachable } from './download.ts'
 import { note, runStep, type Work } from './progress.ts'
-import { assetOf, expectedSha256, type Asset } from './publisher.ts'
+import { assetOf, expectedSha256, publishedSha256, type Asset } from './publisher.ts'
 import type { Upstream } from './versions.ts'
 import type { Acquisition } from './acquisition.ts'
 
@@ -20,14 +20,19 @@ export async function downloadFromPublishers(
   wanted: readonly string[],
   acquisition: Acquisition,
 ): Promise<readonly string[]> {
-  const reasons = acquisition.upstreams
-    .filter(({ download, binaries }) => !download && wanted.some((name) => name in binaries))
-    .map(({ name }) => `${name} is published as source code only`)
-  const projects = acquisition.upstreams
+  const needed = acquisition.upstreams
+    .filter(({ binaries }) => wanted.some((name) => name in binaries))
     .map((upstream) => ({ upstream, files: filesOf(upstream, wanted, acquisition) }))
-    .filter(({ files }) => files.length > 0)
+  const reasons = needed
+    .filter(({ files }) => files.length === 0)
+    .map(({ upstream: { name, download } }) =>
+      download
+        ? `${name} is published without a checksum`
+        : `${name} is published as source code only`,
+    )
+  const projects = needed.filter(({ files }) => files.length > 0)
   const firstSums = await Promise.allSettled(
-    projects.map(({ files }) => expectedSha256(files[0]!.asset, acquisition.signal)),
+    projects.map(({ files }) => publishedSha256(files[0]!.asset, acquisition.signal)),
   )
   for (const [i, { files }] of projects.entries()) {
     const sum = firstSums[i]!
@@ -87,7 +92,7 @@ async function downloadFiles(
 }
 
 /** Extracts one file of a tar archive into `folder`, without the folders that contain it in the archive. */
-async function extract(archive: string, member: string, folder: string): Promise<string> {
+export async function extract(archive: string, member: string, folder: string): Promise<string> {
   const depth = member.split('/').length - 1
   const file = join(folder, member.slice(member.lastIndexOf('/') + 1))
   try {

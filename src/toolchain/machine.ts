@@ -10,7 +10,7 @@ import type { ProgramSet } from '../wire/addons.ts'
 import { isThere, toolchainPlaces } from './bin-dir.ts'
 import { findGo, freeBytes, type Go } from './go-build.ts'
 import { PROBE_TIMEOUT_MS } from './limits.ts'
-import { assetOf, expectedSha256 } from './publisher.ts'
+import { assetOf, publishedSha256 } from './publisher.ts'
 import { missingSets } from './sets.ts'
 import { binaryNames, thisArch, upstreams } from './versions.ts'
 
@@ -115,7 +115,7 @@ async function downloadProblem(): Promise<string | null> {
       const asset = assetOf(upstream, binary, thisArch())
       return (
         asset &&
-        expectedSha256(asset).then(
+        publishedSha256(asset).then(
           () => null,
           (error: unknown) => (error instanceof Error ? error.message : String(error)),
         )

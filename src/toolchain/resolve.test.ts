@@ -162,6 +162,30 @@ test('a download must match the pinned checksum, not that of the publisher', asy
   expect(failure).toMatchObject({ code: 'checksum-mismatch' })
 })
 
+const pinned = (project: Upstream): Upstream => {
+  const sums = { one: sha256(program), two: sha256(program) }
+  return { ...project, pins: { amd64: sums, arm64: sums } }
+}
+
+test('pinned programs are built, too, if a login page answers in place of the publisher', async () => {
+  await installGo()
+  for (const path of ['/one', '/one.sha256'])
+    publisher.files.set(path, { body: Buffer.from('<html>Please log in</html>') })
+  expect(await origins({ upstreams: [pinned(alone())] })).toEqual(['build', 'build'])
+  expect(publisher.requests).toEqual(['GET /one.sha256'])
+})
+
+test('a program without a checksum file is downloaded only if it has a pin', async () => {
+  await installGo()
+  publish('one')
+  publish('two')
+  const bare = alone({ checksums: undefined })
+  expect(await origins({ upstreams: [bare], need: ['one' as never] })).toEqual(['build'])
+  expect(notes()).toEqual([expect.stringContaining('alone is published without a checksum')])
+  expect(await origins({ upstreams: [pinned(bare)] })).toEqual(['cache', 'download'])
+  expect(publisher.requests).toEqual(['GET /two'])
+})
+
 test('without a network Go builds the programs, after one plain message', async () => {
   await installGo()
   expect(await origins({ upstreams: [alone({ base: NOBODY })] })).toEqual(['build', 'build'])

@@ -21,6 +21,8 @@ export interface Upstream {
   readonly isSecondVersion?: boolean
   /** True if the programs run on the user's machine instead of a lab's nodes. That machine does not always run Linux. */
   readonly onHost?: boolean
+  /** The operating system for which such programs are wanted, as Go names it. If absent, it is that of this machine. */
+  readonly system?: string
   /** The Go package from which each program is built, by the program's name. */
   readonly binaries: Readonly<Record<string, string>>
   /** Where the programs can be downloaded. Absent if the publisher has no programs for Linux. */
@@ -29,7 +31,8 @@ export interface Upstream {
     /** Environment variable that replaces `base`, for mirrors. */
     readonly mirrorVariable: string
     readonly file: string
-    readonly checksums: string
+    /** Absent if the publisher has no checksum file. Then only a file with a pin is downloaded. */
+    readonly checksums?: string
     /** Path of a program inside `file`, if that is an archive. */
     readonly member?: string
   }
@@ -45,7 +48,8 @@ export interface Upstream {
   readonly files?: readonly { readonly module: string; readonly folder: string }[]
   readonly ldflags: readonly string[]
   /**
-   * Expected sha256 checksums, by architecture and file name. They take precedence over the publisher's checksum file.
+   * Expected sha256 checksums, by architecture and by the name of a file or a program. They take precedence over the
+   * publisher's checksum file, and over the checksums of a class's server.
    */
   readonly pins: Readonly<Record<Arch, Readonly<Record<string, string>>>>
 }
@@ -96,8 +100,8 @@ export function uniqueName({ isSecondVersion, name }: Upstream, binary: string):
 }
 
 /** The operating system that the programs are built for, as Go names it. */
-export function systemOf({ onHost }: Upstream): string {
-  return onHost ? process.platform : 'linux'
+export function systemOf({ onHost, system = process.platform }: Upstream): string {
+  return onHost ? system : 'linux'
 }
 
 /** The version of the Go module that belongs to a release, without `v`. */

@@ -81,10 +81,16 @@ test('an archive is unpacked, although its files belong to an unknown uid', asyn
     member,
   ])
   publisher.files.set(new URL(asset.url).pathname, { body })
-  publisher.files.set(new URL(asset.checksumsUrl).pathname, { body: Buffer.from(sha256(body)) })
+  publisher.files.set(new URL(asset.checksumsUrl ?? '').pathname, {
+    body: Buffer.from(sha256(body)),
+  })
 
-  const { stdout, stderr, exitCode } = await halab(['toolchain', 'helm', '--json'], env)
+  // The archive of this test would not match a pin of the real one.
+  const upstreams = [{ ...programSets.helm, pins: { amd64: {}, arm64: {} } }]
+  const install = `import { resolveToolchain } from '${checkoutDir}/src/toolchain/index.ts'
+    console.log(JSON.stringify(await resolveToolchain(${JSON.stringify({ upstreams })})))`
+  const { stdout, stderr, exitCode } = await halab(['with-node', 'node', '-e', install], env)
   expect(exitCode, stderr).toBe(0)
-  const { binaries } = JSON.parse(stdout) as { binaries: [{ path: string }] }
+  const binaries = JSON.parse(stdout) as [{ path: string }]
   expect(await readFile(binaries[0].path)).toEqual(program)
 })

@@ -11,6 +11,7 @@ import { moduleFolder } from '../go-build.ts'
 import { moduleVersion, programSets, upstreams, type Upstream } from '../versions.ts'
 import { startAgain, toolsOf } from './go-mod.ts'
 import { sameLibraries } from './libraries.ts'
+import { TABLE_FILE, withVersion } from './table.ts'
 
 /** kubeadm is left out, because it has the module and the version of Kubernetes. */
 const PROJECTS = [...upstreams, ...Object.values(programSets)].filter(
@@ -45,13 +46,6 @@ function raiseModule(project: Upstream, version: string): void {
   }
 }
 
-/** Changes only the version's text, so that the file keeps its layout. */
-function raiseTable({ name }: Upstream, version: string): void {
-  const file = join(checkoutDir, 'toolchain/versions.json')
-  const entry = new RegExp(`(?<=^  "${name}": \\{\\s+"version": ")[^"]+`, 'm')
-  writeFileSync(file, readFileSync(file, 'utf8').replace(entry, version))
-}
-
 function showMentions({ name, version }: Upstream): void {
   const minor = version.split('.').slice(0, 2).join('\\.')
   console.log(`\nLines that may still mean ${name} ${version}:`)
@@ -74,7 +68,11 @@ function main(words: readonly string[]): number {
   for (const { project, version } of wanted) {
     try {
       raiseModule(project, moduleVersion(project, version))
-      raiseTable(project, version)
+      if (version !== project.version)
+        writeFileSync(
+          TABLE_FILE,
+          withVersion(readFileSync(TABLE_FILE, 'utf8'), project.name, version),
+        )
       showMentions(project)
       for (const other of PROJECTS.filter(({ librariesOf }) => librariesOf === project.name))
         console.log(
