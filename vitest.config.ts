@@ -39,6 +39,8 @@ export default defineConfig({
       project('cluster', named('.cluster.test.ts'), 2, ALONE),
       project('package', ['e2e/package/tarball.test.ts'], 15, ALONE),
       project('install', ['e2e/package/{git,upgrade}.test.ts'], 15, ALONE),
+      project('static-site', ['e2e/static-site/*.test.ts'], 15, ALONE),
+      project('workflows', ['e2e/workflows/*.test.ts'], 15, ALONE),
       project('xapi', ['e2e/xapi/*.test.ts'], 15, ALONE),
       project('gradebooks', ['e2e/gradebooks/*.test.ts'], 15, ALONE),
       project('ci', ['e2e/ci/*.test.ts'], 15, ALONE),

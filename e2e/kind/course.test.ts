@@ -1,4 +1,4 @@
-/** Runs the lessons and the whole author gate of every lab that declares the engine kind. */
+/** Runs the lessons and the whole author gate of every lab that declares the engine kind, or of HALAB_TEST_LAB. */
 import { join } from 'node:path'
 import { execa } from 'execa'
 import { expect, test } from 'vitest'
@@ -10,7 +10,9 @@ const LAB_MS = 90 * 60_000
 
 const { labs } = await loadLabs(checkoutDir)
 const runs = labs
-  .filter(({ spec }) => runsOn(spec, 'kind'))
+  .filter(
+    ({ spec }) => runsOn(spec, 'kind') && spec.id === (process.env['HALAB_TEST_LAB'] ?? spec.id),
+  )
   .flatMap(({ spec }) => ['lessons', 'verify'].map((command) => [command, spec.id]))
 
 test.for(runs)('halab %s %s', { timeout: LAB_MS }, async (words, { signal }) => {

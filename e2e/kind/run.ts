@@ -3,6 +3,8 @@
  *
  *   npm run tool -- e2e/kind/run.ts [NAME…]             without names: `walk` and `engine`
  *   npm run tool -- e2e/kind/run.ts [addons] --image    only builds the node image, and prints its name
+ *
+ * `--lab LAB` limits `course` to one lab. With `--published`, only published images count, and none is built instead.
  */
 import { parseArgs } from 'node:util'
 import { stopSignals } from '../../src/cli/stop-signals.ts'
@@ -17,7 +19,7 @@ import { dockerEngine } from './own-engine.ts'
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
-  options: { image: { type: 'boolean' } },
+  options: { image: { type: 'boolean' }, lab: { type: 'string' }, published: { type: 'boolean' } },
 })
 const tests = positionals.length > 0 ? positionals : ['walk', 'engine']
 
@@ -33,7 +35,12 @@ if (values.image) console.log(image)
 else {
   await requireRoom('kind')
   await using labs = await ownLabs()
-  const env = { ...process.env, ...labs.variables, HALAB_KIND_IMAGE: image }
+  const env = {
+    ...process.env,
+    ...labs.variables,
+    HALAB_KIND_IMAGE: image,
+    HALAB_TEST_LAB: values.lab,
+  }
   const files = tests.map((name) => `e2e/kind/${name}.test.ts`)
   const argv = ['vitest', 'run', '--project', 'kind', ...files]
   process.exitCode = (await runChild(argv, { env, signal })) ?? 1
@@ -42,6 +49,7 @@ else {
 async function imageForTests(): Promise<string> {
   const published = baseImage()
   if (await canPull(published, work)) return published
+  if (values.published) throw new Error(`${published} cannot be pulled`)
   const built = await nodeImage(work)
   const needsAddons = tests.includes('addons') || tests.includes('course')
   return needsAddons ? withAddonImages(built, work) : built

@@ -52,6 +52,8 @@ const USES: Readonly<Record<string, RegExp>> = {
   package:
     /^(halab|package\.json)$|^src\/package\/|^src\/cli\/[\w-]+\.mjs$|^src\/engines\/app\.ts$/,
   install: /^halab$|^src\/package\/|^src\/engines\/app\.ts$/,
+  'static-site': /^astro\.config\.mjs$|^src\/site\//,
+  workflows: /^(\.github|tools\/ci|e2e\/workflows)\/|^tools\/test\/stages\.ts$/,
   xapi: /^src\/server\/(destinations|outbox|outgoing)\/|^e2e\/xapi\//,
   gradebooks: /^src\/server\/class\/gradebook\//,
   ci: /^src\/cli\/ci\/|^docs\/ci\.md$/,

@@ -51,6 +51,8 @@ test.for([
   ['src/submissions/grade-all.ts', 'grade'],
   ['deploy/chart/values.yaml', 'pods'],
   ['src/engines/kind/image.ts', 'kind'],
+  ['astro.config.mjs', 'static-site'],
+  ['.github/workflows/test.yml', 'workflows'],
   ['e2e/kubeadm/walks/upgrade.ts', 'kubeadm'],
 ] as const)('a change to %s selects the suite %s', async ([file, stage]) => {
   expect(await affected(file)).toContain(stage)
@@ -89,8 +91,8 @@ test('every file of tests belongs to a project, and a full run has every project
   )
   const onKind = jobs
     .filter(({ argv }) => argv[1] === 'e2e/kind/run.ts')
-    .flatMap(({ argv }) => argv.slice(2))
-  expect(onKind.map((name) => `${name}.test.ts`).sort()).toEqual(
+    .flatMap(({ argv }) => argv.slice(2, 3))
+  expect([...new Set(onKind)].map((name) => `${name}.test.ts`).sort()).toEqual(
     globSync('*.test.ts', { cwd: join(cwd, 'e2e/kind') }).sort(),
   )
 })

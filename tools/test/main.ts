@@ -85,7 +85,7 @@ async function install(jobs: readonly Job[], signal: AbortSignal): Promise<void>
   const work = { onProgress: progressPrinter(), signal }
   const has = (...stages: string[]) => jobs.some(({ stage }) => stages.includes(stage))
   const needsLabs = jobs.some((job) => job.needsLabs !== false)
-  if (has('shellcheck')) await ensureSystemPackages(['check'], work)
+  if (has('shellcheck', 'workflows')) await ensureSystemPackages(['check'], work)
   if (needsLabs) {
     await ensureSystemPackages(['lab', 'learner', 'test'], work)
     await prepare(work)

@@ -1,6 +1,6 @@
 /** All tests, as jobs in a fixed order. `npm test` runs the first stages, and `npm run test:full` runs all. */
 import { globSync } from 'node:fs'
-import { labError, loadLabs } from '../../src/grading/labs/load.ts'
+import { labError, loadLabs, runsOn } from '../../src/grading/labs/load.ts'
 import type { LabSpec } from '../../src/grading/labs/lab-definition.ts'
 import { wholePlan, attemptsOf } from '../../src/grading/gate/index.ts'
 import { checkoutDir } from '../../src/paths.ts'
@@ -55,6 +55,8 @@ export const QUICK: readonly Job[] = [
 export const SUITES: readonly Job[] = [
   vitest('package', 2),
   vitest('install', 8),
+  vitest('static-site', 3),
+  { ...vitest('workflows', 1), needsLabs: false },
   vitest('xapi', 3),
   vitest('gradebooks', 4),
   vitest('ci', 8),
@@ -64,7 +66,7 @@ export const SUITES: readonly Job[] = [
   inContainers('kind-walk', 5, 'e2e/kind/run.ts', 'walk'),
   inContainers('kind', 15, 'e2e/kind/run.ts', 'engine'),
   inContainers('kind-charts', 1, 'e2e/kind/run.ts', 'charts'),
-  inContainers('kind-course', 300, 'e2e/kind/run.ts', 'addons', 'course'),
+  { ...inContainers('kind-course', 60, 'e2e/kind/run.ts', 'addons'), name: 'addons' },
   inContainers('pods', 60, 'e2e/pods/run.ts'),
 ]
 
@@ -122,18 +124,32 @@ export async function courseLabs(): Promise<Awaited<ReturnType<typeof loadLabs>>
   return labs
 }
 
+/** The lessons and the gate of one lab on real kubelets. As one job, all labs would be too long for a shard. */
+function kindCourseJob(spec: LabSpec, trials: readonly string[]): Job {
+  const minutes = lessonsJob(spec).minutes + gateJob(spec, trials).minutes
+  const job = inContainers('kind-course', minutes, 'e2e/kind/run.ts', 'course', `--lab=${spec.id}`)
+  return { ...job, name: spec.id }
+}
+
 export async function allJobs(): Promise<Job[]> {
-  const labs = await courseLabs()
-  const gate = labs.map(async (lab) => {
-    const trials = wholePlan(await attemptsOf(lab)).map(({ name }) => name)
-    return { ...gateJob(lab.spec, trials), argv: ['./halab', 'verify', lab.spec.id, '--strict'] }
-  })
+  const labs = await Promise.all(
+    (await courseLabs()).map(async (lab) => ({
+      spec: lab.spec,
+      trials: wholePlan(await attemptsOf(lab)).map(({ name }) => name),
+    })),
+  )
   return [
     ...QUICK,
     ...clusterJobs(),
     ...labs.map(({ spec }) => lessonsJob(spec)),
-    ...(await Promise.all(gate)),
+    ...labs.map(({ spec, trials }) => ({
+      ...gateJob(spec, trials),
+      argv: ['./halab', 'verify', spec.id, '--strict'],
+    })),
     ...EXAMPLE_JOBS,
     ...SUITES,
+    ...labs
+      .filter(({ spec }) => runsOn(spec, 'kind'))
+      .map(({ spec, trials }) => kindCourseJob(spec, trials)),
   ]
 }
