@@ -25,7 +25,8 @@ const HALAB = join(checkoutDir, 'halab')
 const folder = await mkdtemp('/tmp/halab-s-')
 const state = join(folder, 'state')
 Object.assign(process.env, { HALAB_STATE: state, HALAB_RUNTIME: join(folder, 'run') })
-// `npm run tool` has put halab's own Node first. Users start halab with theirs.
+// `npm run tool` has chosen the place for labs, and put halab's own Node first. Users start halab without that.
+delete process.env['HALAB_PLACE']
 const paths = (process.env['PATH'] ?? '').split(delimiter)
 process.env['PATH'] = paths.filter((each) => !each.includes('node_modules')).join(delimiter)
 
