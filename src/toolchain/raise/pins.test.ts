@@ -43,7 +43,7 @@ function archive(programs: ReadonlyMap<string, string | null>, arch: string): Bu
     mkdirSync(dirname(join(folder, member!)), { recursive: true })
     writeFileSync(join(folder, member!), `${program} for ${arch}`)
   }
-  const bytes = execFileSync('tar', ['-cz', '-C', folder, ...programs.values().map(String)])
+  const bytes = execFileSync('tar', ['-cz', '-C', folder, ...Array.from(programs.values(), String)])
   rmSync(folder, { recursive: true })
   return bytes
 }

@@ -18,6 +18,10 @@ import { readLesson } from './served.mjs'
 /** A step may include the download of programs. */
 const PATIENCE = { everyMs: 1000, timeoutMs: 15 * 60_000 }
 
+/** With these errors, the server asks the page to try again. */
+const isTransient = (error: unknown): boolean =>
+  isHalabError(error) && ['programs-coming', 'lab-not-ready'].includes(error.code)
+
 /** Sends a GET request below `/api`, or with a body a POST request. */
 type Ask = <T>(path: string, body?: object) => Promise<T>
 
@@ -36,11 +40,7 @@ export async function tryLabs(link: URL): Promise<void> {
   await readLesson(link)
   const ask = await openSession(link)
   for (const [lab, script] of Object.entries(SCRIPTS)) {
-    const { name } = await retry(
-      () => ask<RunSummary>('/runs', { lab }),
-      (error) => isHalabError(error) && error.code === 'programs-coming',
-      PATIENCE,
-    )
+    const { name } = await ask<RunSummary>('/runs', { lab })
     try {
       await awaitReady(ask, name)
       await runInTerminal(ask, name, script)
@@ -54,7 +54,7 @@ export async function tryLabs(link: URL): Promise<void> {
 
 async function openSession({ origin, hash }: URL): Promise<Ask> {
   let cookie = ''
-  const ask: Ask = async <T>(path: string, body?: object) => {
+  const askOnce: Ask = async <T>(path: string, body?: object) => {
     const response = await fetch(`${origin}/api${path}`, {
       headers: { origin, cookie, 'content-type': 'application/json', 'x-halab-client': 'page' },
       ...(body && { method: 'POST', body: JSON.stringify(body) }),
@@ -65,9 +65,10 @@ async function openSession({ origin, hash }: URL): Promise<Ask> {
     const { code, message, hint } = (answer as { error: ErrorBody }).error
     throw new HalabError(code, `${path}: ${message}`, { hint })
   }
-  await ask('/session', { token: new URLSearchParams(hash.slice(1)).get('token') })
+  await askOnce('/session', { token: new URLSearchParams(hash.slice(1)).get('token') })
   pretendToBePage(origin, () => cookie)
-  return ask
+  return <T>(path: string, body?: object) =>
+    retry(() => askOnce<T>(path, body), isTransient, PATIENCE)
 }
 
 async function awaitReady(ask: Ask, name: string): Promise<void> {
