@@ -29,7 +29,3 @@ export const PROBE_RESOURCES = {
   requests: { cpu: '20m', memory: '64Mi' },
   limits: { cpu: '1', memory: '512Mi' },
 } as const
-
-/** inotify instances of one lab (29 were measured), and those that are left to the node itself (Linux's default). */
-export const INOTIFY_PER_LAB = 30
-export const INOTIFY_OF_NODE = 128

@@ -18,6 +18,8 @@ export async function checkBinaries(machine: Machine): Promise<Finding> {
   const offline = await machine.downloadProblem()
   const now = 'halab toolchain installs them now; otherwise the first lab does.'
   if (offline === null) return fine(`${what}; they can be downloaded`, now)
+  if (machine.container === 'halab')
+    return wrong(`${what}, but ${offline}`, 'Connect this machine to the internet.')
   const go = await machine.go()
   if (typeof go !== 'string') return fine(`${what}; ${go.version} can build them (${offline})`, now)
   return wrong(
@@ -43,7 +45,9 @@ export async function checkExtraPrograms(machine: Machine): Promise<Finding> {
 /** Checks the free disk space for the programs, or for building them, so that a build does not fail halfway. */
 export async function checkDisk(machine: Machine): Promise<Finding> {
   const building =
-    (await machine.missingBinaries()).length > 0 && (await machine.downloadProblem()) !== null
+    machine.container !== 'halab' &&
+    (await machine.missingBinaries()).length > 0 &&
+    (await machine.downloadProblem()) !== null
   const go = building ? await machine.go() : null
   const needed = building ? COLD_BUILD_BYTES : BINARIES_BYTES
   const folders =

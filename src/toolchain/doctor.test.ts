@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { checks, doctorChecks } from './doctor.ts'
-import type { Finding } from './finding.ts'
+import { checkInotifyForClass } from './doctor-inotify.ts'
+import { TIMED_OUT, type Finding } from './finding.ts'
 import type { Machine } from './machine.ts'
 
 const go = { path: '/go', version: 'go1.26.0', buildCache: '/gocache', moduleCache: '/gomod' }
@@ -19,6 +20,7 @@ function machine(but: Partial<Machine> = {}): Machine {
     nodeVersion: '24.1.0',
     isRoot: false,
     account: { name: 'ann', uid: 1000 },
+    container: null,
     cache: '/cache',
     exists: () => true,
     isClosed: () => false,
@@ -71,25 +73,84 @@ test.each([
   ['user.max_user_namespaces', '0'],
   ['kernel.apparmor_restrict_unprivileged_userns', '1'],
 ])('%s is named as the setting that forbids user namespaces', async (setting, value) => {
-  const finding = await find('user-namespaces', {
+  const forbidden = {
     problemOf: async () => 'unshare failed: Operation not permitted',
-    read: async (path) =>
+    read: async (path: string) =>
       path === `/proc/sys/${setting.replaceAll('.', '/')}` ? `${value}\n` : null,
-  })
+  }
+  const finding = await find('user-namespaces', forbidden)
   expect(finding.message).toContain(`${setting} is ${value}`)
-  expect(finding.hint).toContain(`sysctl -w ${setting}=`)
+  expect(finding.hint).toContain('`halab setup`')
+  const inside = await find('user-namespaces', { ...forbidden, container: 'halab' })
+  expect(inside.hint).toContain(`runs this container: sudo sysctl -w ${setting}=`)
 })
 
 test('a setting is not blamed if user namespaces work', async () => {
   expect(await find('user-namespaces', { read: async () => '0' })).toMatchObject({ ok: true })
 })
 
-test('for root, the check runs as a user without privileges', async () => {
-  const tried: string[] = []
-  const problemOf = async ([program = '']: readonly string[]) => (tried.push(program), null)
-  await find('user-namespaces', { isRoot: true, problemOf })
-  await find('user-namespaces', { isRoot: false, problemOf })
-  expect(tried).toEqual(['setpriv', 'unshare'])
+/** A machine on which the commands that match `pattern` fail. */
+const failing = (pattern: RegExp, problem = 'Operation not permitted') => ({
+  problemOf: async (argv: readonly string[]) => (pattern.test(argv.join(' ')) ? problem : null),
+})
+
+test('for root, the check first mounts as root, and then gives up its privileges', async () => {
+  const ofRoot = failing(/^\S*unshare --mount .*setpriv --reuid=\d+ .*unshare --user/)
+  expect(await find('user-namespaces', ofRoot)).toMatchObject({ ok: true })
+  expect(await find('user-namespaces', { ...ofRoot, isRoot: true })).toMatchObject({
+    ok: false,
+    hint: expect.stringMatching(/docker compose up.*--user 1000.*apparmor=unconfined/),
+  })
+})
+
+test('the copy of unshare is used if setup has made it', async () => {
+  const restricted = failing(/^unshare /)
+  expect((await checks(machine(restricted))).ok).toBe(true)
+  const exists = (path: string) => !path.startsWith('/usr/local/lib/halab')
+  expect(await find('user-namespaces', { ...restricted, exists })).toMatchObject({ ok: false })
+})
+
+test.each(['user-namespaces', 'bubblewrap', 'links', 'filter', 'inotify'])(
+  'if the probe of %s runs out of time, nothing else is blamed',
+  async (id) => {
+    const slow = { ...failing(/./, TIMED_OUT.message), read: async () => '0' }
+    expect(await find(id, slow)).toEqual({ ok: false, ...TIMED_OUT })
+  },
+)
+
+test('kube-proxy needs nftables with numgen, or iptables', async () => {
+  expect(await find('filter', failing(/numgen/))).toMatchObject({ ok: true, hint: null })
+  const neither = await find('filter', failing(/numgen|statistic/))
+  expect(neither.message).toContain('Labs with Services do not work')
+  expect((await find('filter', failing(/table bridge/))).hint).toContain('--from')
+})
+
+test('inotify must suffice for one more lab, and for all labs of an ordinary user’s class', async () => {
+  const read = async () => '128\n'
+  expect(await find('inotify', { ...failing(/syscall/), read })).toMatchObject({
+    ok: false,
+    hint: expect.stringContaining('halab setup'),
+  })
+  const forClass = (limit: number, but: Partial<Machine> = {}) =>
+    checkInotifyForClass(machine({ read: async () => `${limit}\n`, ...but }), 20)
+  expect(await forClass(728)).toMatchObject({ ok: true })
+  expect((await forClass(727)).hint).toContain('halab setup --class')
+  expect((await forClass(727, { container: 'halab' })).hint).toContain('sudo sysctl -w')
+  expect(await forClass(128, { isRoot: true })).toMatchObject({ ok: true })
+})
+
+test('in halab’s container, a class needs its compose file, and tools for developers are not named', async () => {
+  const { checks: found } = await checks(
+    machine({
+      ...failing(/--map-users/, 'newuidmap: write to uid_map failed'),
+      container: 'halab',
+      missingBinaries: async () => ['kubectl'],
+      downloadProblem: async () => 'no network',
+      freeBytes: async () => 5,
+    }),
+  )
+  expect(found.find(({ id }) => id === 'lab-users')?.hint).toContain('deploy/compose.class.yaml')
+  expect(JSON.stringify(found)).not.toMatch(/Chromium|\bGo\b|go1|GOCACHE|halab test/)
 })
 
 test('programs can be cached, downloaded or built', async () => {
@@ -122,9 +183,9 @@ test('a build needs more disk space than downloads', async () => {
 test('only missing packages that labs need are a failure', async () => {
   const without = (name: string) => ({ exists: (path: string) => !path.endsWith(`/${name}`) })
   const bwrap = await find('packages', without('bwrap'))
-  expect(bwrap).toMatchObject({ ok: false, hint: expect.stringContaining('install -y bubblewrap') })
+  expect(bwrap).toMatchObject({ ok: false, hint: expect.stringContaining('halab setup') })
   expect(await find('packages', without('nano'))).toMatchObject({ ok: true })
-  expect((await find('packages', without('nano'))).hint).toContain('nano')
+  expect((await find('packages', without('nano'))).message).toContain('nano')
   const failure = { packages: ['nano'], why: 'no route to deb.example', at: Date.now() }
   const read = async (path: string) =>
     path === '/cache/failed-install.json' ? JSON.stringify(failure) : null

@@ -1,19 +1,16 @@
 /** Reports what this machine can run, what is missing, and how to get it. */
 import { checkBinaries, checkDisk, checkExtraPrograms } from './doctor-binaries.ts'
-import {
-  checkBubblewrap,
-  checkDevices,
-  checkFilter,
-  checkLinks,
-  checkNamespaces,
-} from './doctor-kernel.ts'
+import { distributionOf } from './distribution.ts'
+import { checkFilter } from './doctor-filter.ts'
+import { checkInotify } from './doctor-inotify.ts'
+import { checkBubblewrap, checkDevices, checkLinks, checkNamespaces } from './doctor-kernel.ts'
 import { failurePath, failureText, recentFailure } from './failed-install.ts'
 import { fine, wrong, type Check, type Finding } from './finding.ts'
 import { checkLabUsers } from './lab-users.ts'
 import { thisMachine, type Machine } from './machine.ts'
 import { gigabytes } from './go-build.ts'
 import { LAB_MEMORY_BYTES, OLDEST_NODE_MAJOR, SERVER_PORT } from './limits.ts'
-import { installCommand, missingPackages } from './system-packages.ts'
+import { installCommand, installHint, missingPackages, namesIn } from './system-packages.ts'
 
 export interface Diagnosis {
   readonly ok: boolean
@@ -33,6 +30,7 @@ export const doctorChecks: Readonly<Record<string, (machine: Machine) => Promise
   links: checkLinks,
   filter: checkFilter,
   devices: checkDevices,
+  inotify: checkInotify,
   'lab-users': checkClass,
   memory: checkMemory,
   binaries: checkBinaries,
@@ -50,6 +48,7 @@ const OF_LINUX = [
   'links',
   'filter',
   'devices',
+  'inotify',
   'lab-users',
 ]
 
@@ -58,6 +57,8 @@ export async function checks(machine: Machine = thisMachine()): Promise<Diagnosi
   const found = await Promise.all(
     Object.entries(doctorChecks)
       .filter(([id]) => machine.platform === 'linux' || !OF_LINUX.includes(id))
+      // The tests do not run in halab's container.
+      .filter(([id]) => machine.container !== 'halab' || id !== 'chromium')
       .map(async ([id, check]) => ({ id, ...(await check(machine)) })),
   )
   return { ok: found.every(({ ok }) => ok), checks: found }
@@ -67,7 +68,7 @@ async function checkLinux({ platform, arch }: Machine): Promise<Finding> {
   if (platform !== 'linux')
     return wrong(
       `This system is ${platform}, but labs with --engine namespaces need Linux`,
-      'Use a machine or a virtual machine with Linux, such as WSL 2 on Windows. You can also try labs in containers with --engine kind, but they have not been tested on this system.',
+      'Run halab in its container: `npm start -- --container`. Or use a virtual machine with Linux, such as WSL 2 on Windows.',
     )
   if (arch !== 'x64' && arch !== 'arm64')
     return wrong(
@@ -90,8 +91,8 @@ async function checkPackages({ exists, read, cache }: Machine): Promise<Finding>
   const wanted = missingPackages(['learner'], exists)
   const all = [...needed, ...wanted]
   if (all.length === 0) return fine('All system packages are installed')
-  const names = all.map(({ name }) => name).join(', ')
-  const hint = `${installCommand(all, exists)}   (halab toolchain does this itself if it is allowed to)`
+  const names = namesIn(distributionOf(exists), all).join(', ')
+  const hint = installHint(all, exists)
   if (needed.length === 0) {
     const failure = await recentFailure(
       wanted.map(({ name }) => name),
@@ -134,8 +135,14 @@ async function checkPort({ portIsFree }: Machine): Promise<Finding> {
 async function checkChromium({ exists }: Machine): Promise<Finding> {
   const missing = missingPackages(['test'], exists)
   if (missing.length === 0) return fine('Chromium is installed for the browser tests')
+  const distribution = distributionOf(exists)
+  const names = namesIn(distribution, missing)
+  const snap =
+    distribution === 'ubuntu' && names.includes('chromium')
+      ? '   (Ubuntu’s Chromium is a snap; the tests also accept Google Chrome)'
+      : ''
   return fine(
-    'Chromium is not installed; only `halab test` needs it',
-    installCommand(missing, exists),
+    `Not installed, but only \`halab test\` needs them: ${names.join(', ')}`,
+    installCommand(missing, exists) + snap,
   )
 }

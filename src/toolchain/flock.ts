@@ -38,12 +38,12 @@ export async function holdLock(
     options.signal?.throwIfAborted()
     if (child.exitCode !== null)
       throw new HalabError('lock-failed', `${file} cannot be locked`, {
-        hint: 'Check that its folder exists and is yours.',
+        hint: 'Check that its folder exists and is yours, and that `halab doctor` finds all packages.',
       })
   } catch (error) {
     if (error instanceof Error && 'code' in error && error.code === 'ENOENT')
       throw new HalabError('missing-program', 'perl is not on the PATH', {
-        hint: 'Install it: sudo apt-get install -y perl-base',
+        hint: '`halab setup` installs it.',
         cause: error,
       })
     throw error

@@ -1,6 +1,7 @@
 /** Finds, downloads or builds the pinned programs, and checks what else a machine must have. */
 export { binDir } from './bin-dir.ts'
 export { checks, type Diagnosis } from './doctor.ts'
+export { checkInotifyForClass } from './doctor-inotify.ts'
 export { createEstimate, type Estimate } from './estimate.ts'
 export type { Check } from './finding.ts'
 export { trustTheMachine } from './download.ts'
@@ -17,4 +18,5 @@ export { hasSet, missingSets, resolveSets, SET_NAMES, setFolders, type SetFolder
 export { resolveSourceFolder } from './source-folder.ts'
 export { ensureSystemPackages, mayInstallPackages } from './install-packages.ts'
 export type { PackageUse } from './system-packages.ts'
+export { unshareProgram } from './unshare.ts'
 export type { BinaryName } from './versions.ts'

@@ -4,13 +4,14 @@ import { once } from 'node:events'
 import { existsSync } from 'node:fs'
 import { promisify } from 'node:util'
 import { HalabError } from '../errors.ts'
+import { distributionOf, type Exists } from './distribution.ts'
 import { failureText, forgetFailure, recentFailure, rememberFailure } from './failed-install.ts'
 import { note, runStep, type OnProgress } from './progress.ts'
 import {
   hasApt,
-  installCommand,
+  installHint,
   missingPackages,
-  type Exists,
+  namesIn,
   type PackageUse,
   type SystemPackage,
 } from './system-packages.ts'
@@ -28,8 +29,8 @@ export interface EnsureOptions {
 }
 
 /**
- * Installs missing packages with apt-get if that needs no password. Otherwise throws `missing-packages` with the
- * command to type. If only packages for the use `learner` are missing, it prints a note instead.
+ * Installs missing packages with apt-get if that needs no password. Otherwise throws `missing-packages`, which
+ * says how to get them. If only packages for the use `learner` are missing, it prints a note instead.
  */
 export async function ensureSystemPackages(
   uses: readonly PackageUse[],
@@ -52,15 +53,13 @@ export async function ensureSystemPackages(
     // Ignore errors: one package source that does not answer must not prevent installing from the others.
     await apt(prefix, ['update'], options.signal).catch(() => options.signal?.throwIfAborted())
     say('installing')
-    const sure = missing.filter(({ otherwise }) => otherwise === undefined)
-    if (sure.length > 0) await install(...sure.map(({ name }) => name))
-    await stopServices(prefix, names)
-    for (const { name, otherwise } of missing)
-      if (otherwise !== undefined)
-        await install(name).catch(() => {
-          options.signal?.throwIfAborted()
-          return install(otherwise)
-        })
+    // One of the other packages may be unavailable, which must not keep labs from running.
+    const needed = missing.filter(({ use }) => use === 'lab')
+    for (const group of [needed, missing.filter((each) => !needed.includes(each))]) {
+      if (group.length === 0) continue
+      await install(...namesIn(distributionOf(exists), group))
+      await stopServices(prefix, servicesOf(group.map(({ name }) => name)))
+    }
   }).catch((error: unknown) => {
     options.signal?.throwIfAborted()
     why = error instanceof Error ? error.message : String(error)
@@ -80,11 +79,11 @@ function report(missing: readonly SystemPackage[], why: string, onProgress: OnPr
   const names = missing.map(({ name }) => name).join(', ')
   if (isOptional(missing)) {
     note(onProgress, `Not installed, so missing in terminals: ${names} (${why})`)
-    note(onProgress, `  Install them: ${installCommand(missing)}`)
+    note(onProgress, `  ${installHint(missing)}`)
     return
   }
   throw new HalabError('missing-packages', `System packages are missing: ${names} (${why})`, {
-    hint: `Install them: ${installCommand(missing)}`,
+    hint: installHint(missing),
   })
 }
 
@@ -129,10 +128,10 @@ async function apt(
 }
 
 /**
- * Returns the proxy settings as `NAME=value`, to pass them to apt-get explicitly. sudo removes them from the
+ * Returns the proxy settings as `NAME=value`, to pass them on explicitly. sudo removes them from the
  * environment.
  */
-function proxies(): readonly string[] {
+export function proxies(): readonly string[] {
   const names = ['http_proxy', 'https_proxy', 'no_proxy']
   return [...names, ...names.map((name) => name.toUpperCase())].flatMap((name) => {
     const value = process.env[name]
@@ -148,12 +147,11 @@ const SERVICES: Readonly<Record<string, readonly string[]>> = {
   'docker.io': ['docker.service', 'docker.socket'],
 }
 
-/**
- * Stops the services of packages that were just installed. Debian starts these services, but labs and tests start the
- * programs themselves.
- */
-async function stopServices(prefix: readonly string[], names: readonly string[]): Promise<void> {
-  const services = names.flatMap((name) => SERVICES[name] ?? [])
+/** The services of these packages. Debian starts them, but labs and tests start the programs themselves. */
+export const servicesOf = (names: readonly string[]): readonly string[] =>
+  Object.entries(SERVICES).flatMap(([name, services]) => (names.includes(name) ? services : []))
+
+async function stopServices(prefix: readonly string[], services: readonly string[]): Promise<void> {
   if (services.length === 0 || !existsSync('/run/systemd/system')) return
   const [command, ...rest] = [...prefix, 'systemctl', 'disable', '--now', ...services]
   await promisify(execFile)(command!, rest).catch(() => {})

@@ -31,23 +31,19 @@ test('uids without gids are not enough, and neither is a range for a few contain
   expect(await labIds(machine('ann:100000:10\n'))).toEqual([])
 })
 
-test('the printed command adds ids that no other user has', async () => {
-  const without = await checkLabUsers(machine(null))
-  const range = '100000-165535'
-  expect(without).toMatchObject({
+test('what is missing is named, and so is the command that adds it', async () => {
+  const exists = (path: string) => !path.endsWith('/newuidmap')
+  expect(await checkLabUsers(machine(null, { exists }))).toMatchObject({
     ok: false,
-    hint: `sudo usermod --add-subuids ${range} --add-subgids ${range} ann`,
+    message: expect.stringMatching(/ann has no ids.*uidmap is not installed/),
+    hint: expect.stringContaining('halab setup --class'),
   })
-  const behind = await checkLabUsers(machine('bob:100000:65536\neve:300000:1000\n'))
-  expect(behind.hint).toContain('--add-subuids 301000-366535 ')
 })
 
-test('the command also installs newuidmap if it is missing', async () => {
-  const exists = (path: string) => !path.endsWith('/newuidmap')
-  const { hint } = await checkLabUsers(machine(null, { exists }))
-  expect(hint).toMatch(/install -y uidmap && sudo usermod --add-subuids/)
-  const { hint: installOnly } = await checkLabUsers(machine('ann:100000:65536\n', { exists }))
-  expect(installOnly).toMatch(/install -y uidmap$/)
+test('the set-uid bit is not blamed if the process may not gain privileges', async () => {
+  const problemOf = async () => 'newuidmap: write to uid_map failed'
+  const { hint } = await checkLabUsers(machine('ann:100000:65536\nNoNewPrivs:\t1\n', { problemOf }))
+  expect(hint).toContain('NoNewPrivileges')
 })
 
 test('ids are of no use if they cannot be mapped, or if labs could not read halab’s files', async () => {

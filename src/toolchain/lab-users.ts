@@ -3,11 +3,13 @@
  * user, so that a process that escapes from its lab can reach neither other labs nor the user's files.
  */
 import { checkoutDir } from '../paths.ts'
-import { fine, wrong, type Finding } from './finding.ts'
+import { distributionOf } from './distribution.ts'
+import { failed, fine, wrong, type Finding } from './finding.ts'
 import { LAB_IDS } from './limits.ts'
 import type { Machine } from './machine.ts'
 import { NO_ROOT_IDS, rootLabIds } from './root-ids.ts'
 import { installCommand, missingPackages } from './system-packages.ts'
+import { unshareProgram } from './unshare.ts'
 
 /** A uid and a gid of this machine that belong to no account. */
 export interface LabIds {
@@ -59,10 +61,6 @@ export async function checkLabUsers(machine: Machine): Promise<Finding> {
       : wrong(NO_ROOT_IDS.message, NO_ROOT_IDS.hint)
   const missing = missingPackages(['class'], machine.exists)
   const [ids] = await labIds(machine)
-  const commands = [
-    ...(missing.length > 0 ? [installCommand(missing, machine.exists)] : []),
-    ...(ids ? [] : [await usermod(machine)]),
-  ]
   if (!ids || missing.length > 0) {
     const lacks = [
       ...(ids
@@ -72,7 +70,9 @@ export async function checkLabUsers(machine: Machine): Promise<Finding> {
     ]
     return wrong(
       `Labs cannot have users of their own: ${lacks.join(', and ')}`,
-      commands.join(' && '),
+      missing.length > 0 && !distributionOf(machine.exists)
+        ? `First ${installCommand(missing, machine.exists)}, then run \`halab setup --class\`.`
+        : '`halab setup --class` adds what is missing. It shows each change first.',
     )
   }
   if (machine.isClosed())
@@ -80,25 +80,34 @@ export async function checkLabUsers(machine: Machine): Promise<Finding> {
       'Labs cannot have users of their own, because only you can read halab’s files',
       `chmod -R go+rX ${checkoutDir}`,
     )
+  const unshare = unshareProgram(machine.exists)
   const problem = await machine.problemOf([
-    ...['unshare', '--user', '--map-root-user', '--mount'],
+    ...[unshare, '--user', '--map-root-user', '--mount'],
     ...[`--map-users=${ids.uid},1,1`, `--map-groups=${ids.gid},1,1`],
     ...['setpriv', '--reuid=1', '--regid=1', '--clear-groups', '--inh-caps=-all'],
-    ...['unshare', '--user', '--map-root-user', 'true'],
+    ...[unshare, '--user', '--map-root-user', 'true'],
   ])
   if (problem === null) return fine('Each lab runs under a user of its own')
-  return wrong(
-    `Labs cannot have users of their own: ${problem}`,
-    /unrecognized option/.test(problem)
-      ? 'util-linux 2.38 or newer is needed: Debian 12 and Ubuntu 24.04 have it.'
-      : 'newuidmap and newgidmap must have the set-uid bit, or the capabilities with which the package uidmap installs them.',
-  )
+  return failed('Labs cannot have users of their own', problem, await mappingHint(machine, problem))
 }
 
-/** The command that gives this user ids for labs, behind all ranges that exist. */
-async function usermod(machine: Machine): Promise<string> {
+async function mappingHint({ container, read }: Machine, problem: string): Promise<string> {
+  if (container === 'halab')
+    return 'Start the container with the two capabilities that a class needs: docker compose -f compose.yaml -f deploy/compose.class.yaml up'
+  if (/unrecognized option/.test(problem))
+    return 'util-linux 2.38 or newer is needed: Debian 12 and Ubuntu 24.04 have it.'
+  if (!/new[ug]idmap/.test(problem))
+    return 'First solve the problem that `halab doctor` reports under user-namespaces.'
+  if (/^NoNewPrivs:\s+1$/m.test((await read('/proc/self/status')) ?? ''))
+    return 'newuidmap cannot get its rights. Start halab without NoNewPrivileges= (systemd) or no-new-privileges (Docker).'
+  return container
+    ? 'In a container, newuidmap needs capabilities of its own. Use halab’s container, which has them: see docs/container.md.'
+    : 'newuidmap and newgidmap must have the set-uid bit or the capabilities with which their package installs them. Install that package again.'
+}
+
+/** A range of ids for labs behind all ranges that exist, as usermod reads it: `100000-165535`. */
+export async function freeIdRange(machine: Machine): Promise<string> {
   const taken = (await subordinates(machine)).flatMap((text) => rangesIn(text))
   const first = Math.max(LAB_IDS.first, ...taken.map((range) => range.first + range.count))
-  const range = `${first}-${first + LAB_IDS.count - 1}`
-  return `sudo usermod --add-subuids ${range} --add-subgids ${range} ${machine.account.name}`
+  return `${first}-${first + LAB_IDS.count - 1}`
 }

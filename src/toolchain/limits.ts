@@ -68,10 +68,15 @@ export const INSTALL_RETRY_MS = 6 * 3_600_000
 export const LOCK_NOTICE_MS = 300
 
 /**
- * Time limit for a command of `halab doctor`. Creating namespaces takes milliseconds, so a command that takes longer
- * than this counts as failed.
+ * Time limit for a command of `halab doctor`. Creating namespaces takes milliseconds, but on a busy or emulated machine,
+ * all checks together take tens of seconds, because the kernel first loads its modules.
  */
-export const PROBE_TIMEOUT_MS = 5_000
+export const PROBE_TIMEOUT_MS = 60_000
+/**
+ * inotify instances. 29 were measured for a lab. Linux's default limit is left to the machine's other programs. The
+ * limit that `halab setup` sets is enough for 130 labs.
+ */
+export const INOTIFY = { perLab: 30, ofOthers: 128, raised: 4096 } as const
 /**
  * Free memory that a lab needs, according to `halab doctor`. A lab of three control planes and two workers takes up to
  * 1.3 GB; the server, the page and the kernel need some, too.

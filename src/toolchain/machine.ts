@@ -5,9 +5,10 @@ import { readFile } from 'node:fs/promises'
 import { createServer } from 'node:net'
 import { userInfo } from 'node:os'
 import { join } from 'node:path'
-import { cacheDir, checkoutDir, isPackage } from '../paths.ts'
+import { cacheDir, checkoutDir, isInContainer, isPackage } from '../paths.ts'
 import type { ProgramSet } from '../wire/addons.ts'
 import { isThere, toolchainPlaces } from './bin-dir.ts'
+import { TIMED_OUT } from './finding.ts'
 import { findGo, freeBytes, type Go } from './go-build.ts'
 import { PROBE_TIMEOUT_MS } from './limits.ts'
 import { assetOf, expectedSha256 } from './publisher.ts'
@@ -21,13 +22,15 @@ export interface Machine {
   readonly isRoot: boolean
   /** The user who runs halab. */
   readonly account: { readonly name: string; readonly uid: number }
+  /** The container in which halab runs: the one that has all of halab, another one, or none. */
+  readonly container: 'halab' | 'other' | null
   readonly cache: string
   exists(path: string): boolean
   /** Whether only this user can read halab's files. */
   isClosed(): boolean
   /** Returns the content of a file; null if it cannot be read. */
   read(path: string): Promise<string | null>
-  /** Runs a command. Returns null if the command succeeded, otherwise the last line of its error output. */
+  /** Runs a command. Returns null if the command succeeded, otherwise the last line of its error output, or `TIMED_OUT.message`. */
   problemOf(argv: readonly string[]): Promise<string | null>
   freeBytes(path: string): Promise<number>
   portIsFree(port: number): Promise<boolean>
@@ -47,6 +50,7 @@ export function thisMachine(): Machine {
     nodeVersion: process.versions.node,
     isRoot: process.getuid?.() === 0,
     account: account(),
+    container: container(),
     cache: cacheDir(),
     exists: existsSync,
     isClosed,
@@ -59,6 +63,17 @@ export function thisMachine(): Machine {
     go: once(findGo),
     downloadProblem: once(downloadProblem),
   }
+}
+
+/** Returns the value of a sysctl; null if this kernel does not have it. */
+export async function readSetting({ read }: Machine, name: string): Promise<string | null> {
+  return (await read(`/proc/sys/${name.replaceAll('.', '/')}`))?.trim() ?? null
+}
+
+function container(): Machine['container'] {
+  if (isInContainer()) return 'halab'
+  // Docker and Podman create these files.
+  return ['/.dockerenv', '/run/.containerenv'].some((path) => existsSync(path)) ? 'other' : null
 }
 
 function isClosed(): boolean {
@@ -87,10 +102,12 @@ function problemOf([program = '', ...argv]: readonly string[]): Promise<string |
       ...process.env,
       PATH: `${process.env['PATH'] ?? ''}:/usr/local/sbin:/usr/sbin:/sbin`,
     }
-    const options = { cwd: '/', timeout: PROBE_TIMEOUT_MS, env }
-    execFile(program, argv, options, (error, _stdout, stderr) =>
-      resolve(error ? stderr.trim().split('\n').at(-1) || error.message : null),
-    )
+    // `unshare --fork` ignores SIGTERM.
+    const options = { cwd: '/', timeout: PROBE_TIMEOUT_MS, killSignal: 'SIGKILL', env } as const
+    execFile(program, argv, options, (error, _stdout, stderr) => {
+      if (error?.killed) resolve(TIMED_OUT.message)
+      else resolve(error ? stderr.trim().split('\n').at(-1) || error.message : null)
+    })
   })
 }
 

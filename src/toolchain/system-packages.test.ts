@@ -23,3 +23,13 @@ test('the install command can be typed as it is printed', () => {
     'sudo apt-get update && sudo apt-get install -y bubblewrap iproute2',
   )
 })
+
+test.each([
+  [['/etc/debian_version'], 'apt-get install -y chromium-headless-shell nginx-light caddy'],
+  [['/etc/debian_version', '/etc/dpkg/origins/ubuntu'], 'install -y chromium nginx-light caddy'],
+  [['/etc/fedora-release'], 'sudo dnf install -y chromium nginx caddy'],
+  [['/etc/arch-release'], 'sudo pacman -S --needed chromium nginx caddy'],
+])('with %j, the command has the distribution’s own names', (files, command) => {
+  const exists = (path: string) => files.includes(path)
+  expect(installCommand(missingPackages(['test'], exists), exists)).toContain(command)
+})

@@ -1,6 +1,7 @@
-/** The Debian packages that labs, learners and the tests need. A package counts as installed if its programs exist. */
+/** The system packages that labs, learners and the tests need. A package counts as installed if its programs exist. */
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
+import { distributionOf, type Distribution, type Exists } from './distribution.ts'
 
 /**
  * Why a package is needed. `lab`: no lab runs without the package. `learner`: it has commands that learners type in a
@@ -22,6 +23,7 @@ export type PackageUse =
   | 'runc'
 
 export interface SystemPackage {
+  /** The package's name in Debian. */
   readonly name: string
   readonly use: PackageUse
   /**
@@ -29,8 +31,6 @@ export interface SystemPackage {
    * must exist.
    */
   readonly files: readonly (readonly string[])[]
-  /** The package's name in another distribution. */
-  readonly otherwise?: string
 }
 
 /**
@@ -75,6 +75,8 @@ export const systemPackages: readonly SystemPackage[] = [
   { name: 'perl-base', use: 'lab', files: [program('perl')] },
   { name: 'keepalived', use: 'lab', files: [program('keepalived')] },
   { name: 'openssl', use: 'lab', files: [program('openssl')] },
+  // Gives each Pod its name.
+  { name: 'hostname', use: 'lab', files: [program('hostname')] },
   {
     name: 'bash-completion',
     use: 'learner',
@@ -85,21 +87,20 @@ export const systemPackages: readonly SystemPackage[] = [
   { name: 'jq', use: 'learner', files: [program('jq')] },
   { name: 'curl', use: 'learner', files: [program('curl')] },
   { name: 'less', use: 'learner', files: [program('less')] },
-  { name: 'iputils-ping', use: 'learner', files: [program('ping')], otherwise: 'iputils' },
-  { name: 'netcat-openbsd', use: 'learner', files: [program('nc')], otherwise: 'netcat' },
-  { name: 'bind9-dnsutils', use: 'learner', files: [program('dig')], otherwise: 'bind-utils' },
+  { name: 'iputils-ping', use: 'learner', files: [program('ping')] },
+  { name: 'netcat-openbsd', use: 'learner', files: [program('nc')] },
+  { name: 'bind9-dnsutils', use: 'learner', files: [program('dig')] },
   // Learners cut nodes off with iptables, and a container engine needs it, too.
   { name: 'iptables', use: 'learner', files: [program('iptables')] },
   {
     name: 'uidmap',
     use: 'class',
     files: [program('newuidmap'), program('newgidmap')],
-    otherwise: 'shadow-utils',
   },
-  { name: 'chromium-headless-shell', use: 'test', files: [chromium], otherwise: 'chromium' },
-  { name: 'shellcheck', use: 'check', files: [program('shellcheck')], otherwise: 'ShellCheck' },
+  { name: 'chromium-headless-shell', use: 'test', files: [chromium] },
+  { name: 'shellcheck', use: 'check', files: [program('shellcheck')] },
   // The proxies with which the documentation puts a course on the internet.
-  { name: 'nginx-light', use: 'test', files: [program('nginx')], otherwise: 'nginx' },
+  { name: 'nginx-light', use: 'test', files: [program('nginx')] },
   { name: 'caddy', use: 'test', files: [program('caddy')] },
   {
     name: 'libreoffice-calc-nogui',
@@ -108,7 +109,6 @@ export const systemPackages: readonly SystemPackage[] = [
       program('soffice'),
       ['/usr/lib', '/usr/lib64'].map((lib) => `${lib}/libreoffice/program/libsclo.so`),
     ],
-    otherwise: 'libreoffice-calc',
   },
   { name: 'chromium', use: 'lti', files: [wholeChromium] },
   {
@@ -124,13 +124,56 @@ export const systemPackages: readonly SystemPackage[] = [
   { name: 'libseccomp-dev', use: 'runc', files: [['/usr/include/seccomp.h']] },
 ]
 
-export type Exists = (path: string) => boolean
+/** The modules of Debian's perl-base that halab uses. Fedora has a package for each of them. */
+const PERL_MODULES = ['Errno', 'Fcntl', 'POSIX', 'Socket', 'constant']
+const FEDORA_PERL = ['/usr/lib64/perl5', '/usr/share/perl5'].flatMap((at) => [
+  at,
+  `${at}/vendor_perl`,
+])
+
+/** The packages that have other names than in Debian. A space separates several packages. */
+const OTHER_NAMES: Readonly<Record<string, Partial<Record<Distribution, string>>>> = {
+  iproute2: { fedora: 'iproute' },
+  procps: { fedora: 'procps-ng', arch: 'procps-ng' },
+  'perl-base': {
+    fedora: ['interpreter', ...PERL_MODULES].map((name) => `perl-${name}`).join(' '),
+    arch: 'perl',
+  },
+  hostname: { arch: 'inetutils' },
+  vim: { fedora: 'vim-enhanced' },
+  'iputils-ping': { fedora: 'iputils', arch: 'iputils' },
+  'netcat-openbsd': { fedora: 'netcat', arch: 'openbsd-netcat' },
+  'bind9-dnsutils': { fedora: 'bind-utils', arch: 'bind' },
+  iptables: { fedora: 'iptables-nft' },
+  uidmap: { fedora: 'shadow-utils', arch: 'shadow' },
+  // Ubuntu has Chromium only as a snap, which this name installs.
+  'chromium-headless-shell': { ubuntu: 'chromium', fedora: 'chromium', arch: 'chromium' },
+  shellcheck: { fedora: 'ShellCheck' },
+  'nginx-light': { fedora: 'nginx', arch: 'nginx' },
+  'libreoffice-calc-nogui': { fedora: 'libreoffice-calc', arch: 'libreoffice-fresh' },
+  'python3-venv': { fedora: 'python3', arch: 'python' },
+  'docker.io': { fedora: 'moby-engine', arch: 'docker' },
+  'build-essential': { fedora: 'gcc glibc-devel', arch: 'gcc' },
+  'pkg-config': { fedora: 'pkgconf-pkg-config', arch: 'pkgconf' },
+  'libseccomp-dev': { fedora: 'libseccomp-devel', arch: 'libseccomp' },
+}
+
+/** The names of these packages in a distribution; Debian's names if the distribution is not known. */
+export function namesIn(
+  distribution: Distribution | null,
+  packages: readonly SystemPackage[],
+): readonly string[] {
+  const names = packages.map(({ name }) => OTHER_NAMES[name]?.[distribution ?? 'debian'] ?? name)
+  return [...new Set(names.flatMap((each) => each.split(' ')))]
+}
 
 /** Whether this machine installs packages with apt-get. */
 export const hasApt = (exists: Exists = existsSync): boolean => program('apt-get').some(exists)
 
-function isPresent({ files }: SystemPackage, exists: Exists = existsSync): boolean {
-  return files.every((alternatives) => alternatives.some(exists))
+function isPresent({ name, files }: SystemPackage, exists: Exists): boolean {
+  const modules = name === 'perl-base' && distributionOf(exists) === 'fedora' ? PERL_MODULES : []
+  const ofModules = modules.map((module) => FEDORA_PERL.map((at) => `${at}/${module}.pm`))
+  return [...files, ...ofModules].every((alternatives) => alternatives.some(exists))
 }
 
 export function missingPackages(
@@ -140,15 +183,37 @@ export function missingPackages(
   return systemPackages.filter((each) => uses.includes(each.use) && !isPresent(each, exists))
 }
 
-/**
- * The command that installs these packages. It updates the package lists first, because a new machine may have none.
- */
+/** apt-get updates its package lists first, because a new machine may have none. */
+const APT = 'sudo apt-get update && sudo apt-get install -y'
+const INSTALL: Readonly<Record<Distribution, string>> = {
+  debian: APT,
+  ubuntu: APT,
+  fedora: 'sudo dnf install -y',
+  arch: 'sudo pacman -S --needed',
+}
+
+/** The command that installs these packages. */
 export function installCommand(
   packages: readonly SystemPackage[],
   exists: Exists = existsSync,
 ): string {
-  const names = packages.map(({ name }) => name).join(' ')
-  return hasApt(exists)
-    ? `sudo apt-get update && sudo apt-get install -y ${names}`
-    : `install your distribution's packages for ${names}`
+  const distribution = distributionOf(exists)
+  const names = namesIn(distribution, packages).join(' ')
+  return distribution
+    ? `${INSTALL[distribution]} ${names}`
+    : `install your distribution’s packages for ${names}`
+}
+
+/** Says how to get these packages: with `halab setup` if they are for labs and it knows the distribution. */
+export function installHint(
+  packages: readonly SystemPackage[],
+  exists: Exists = existsSync,
+): string {
+  const command = installCommand(packages, exists)
+  if (!packages.every(({ use }) => ['lab', 'learner'].includes(use)))
+    return `Install them: ${command}`
+  if (distributionOf(exists)) return '`halab setup` installs them. It shows each change first.'
+  // The programs of NixOS are not below /usr, so nodes cannot use them.
+  const instead = exists('/etc/NIXOS') ? '' : ` Or ${command}.`
+  return `Run halab in its container: \`npm start -- --container\`.${instead}`
 }

@@ -6,6 +6,7 @@ import {
   progressPrinter,
   thisMachine,
 } from '../../toolchain/index.ts'
+import { installCommand, missingPackages } from '../../toolchain/system-packages.ts'
 import { EXIT } from '../exit.ts'
 import { type Io, print, printJson } from '../io.ts'
 import { githubCommand } from './annotations.ts'
@@ -43,6 +44,8 @@ async function installPackages(io: Io, signal: AbortSignal): Promise<Check | und
     return undefined
   } catch (error) {
     if (!isHalabError(error) || error.code !== 'missing-packages') throw error
-    return { id: 'packages', ok: false, message: error.message, hint: error.hint ?? null }
+    // The runner's administrator may not have halab.
+    const hint = `Install them: ${installCommand(missingPackages(['lab', 'learner']))}`
+    return { id: 'packages', ok: false, message: error.message, hint }
   }
 }

@@ -2,7 +2,7 @@
 import type { ProbeReport } from '../../engines/pods/inside/probe.ts'
 import { fine, wrong, type Finding } from '../../toolchain/finding.ts'
 import { counted } from '../../words.ts'
-import { INOTIFY_OF_NODE, INOTIFY_PER_LAB } from '../limits.ts'
+import { INOTIFY } from '../../toolchain/limits.ts'
 import type { Findings } from './cluster-findings.ts'
 import { installCommand, moduleFix, RUNTIME_FIX, type Subject, sysctlFix } from './fixes.ts'
 
@@ -74,7 +74,7 @@ function judgeModules({ tried: { namespaces, links, filter } }: ProbeReport): Fi
 /** The kernel counts the instances of all Pods with user namespaces for the node's root, which has created these. */
 function judgeInotify({ inotifyInstances }: ProbeReport, labs: number): Finding {
   const name = 'fs.inotify.max_user_instances'
-  const needed = INOTIFY_OF_NODE + INOTIFY_PER_LAB * labs
+  const needed = INOTIFY.ofOthers + INOTIFY.perLab * labs
   const need = `${needed} are needed for ${counted(labs, 'lab')}`
   if (inotifyInstances === null) return fine(`${name} cannot be read in a Pod; ${need}`)
   const found = `${name} is ${inotifyInstances}`

@@ -10,6 +10,8 @@ set -eu
 # The lab's root folder is assembled in this folder of the host. The mounts hide what is in the folder, so it must
 # contain nothing that the lab needs.
 stage=${HALAB_L_STAGE:-}
+# Where AppArmor restricts namespaces, this is a copy whose profile allows them. All of the lab inherits that profile.
+unshare=${HALAB_L_UNSHARE:-unshare}
 
 # Assembles the folder that becomes the lab's root: the host's folders that programs need, and below /mnt the files from
 # halab. Nothing else can be reached from inside, not even by the agent, because root on a node may leave links for it
@@ -70,14 +72,14 @@ enter_lab() {
   # If the user's own limit is lower, that limit already ensures this.
   limit="prlimit --nproc=$HALAB_L_PROCESSES"
   $limit true 2>/dev/null || limit=
-  exec $limit unshare --user --map-root-user --net --mount --pid --fork --kill-child --mount-proc \
+  exec $limit "$unshare" --user --map-root-user --net --mount --pid --fork --kill-child --mount-proc \
     /bin/sh "$1" lab
 }
 
 # Runs this file as root of a user namespace with two users: 0 is the user who runs halab, and 1 is the lab's own uid.
 # Outside, this root has no more rights than these two.
 with_lab_uid() {
-  unshare --user --map-root-user --map-users="$HALAB_L_SUBUID,1,1" --map-groups="$HALAB_L_SUBGID,1,1" \
+  "$unshare" --user --map-root-user --map-users="$HALAB_L_SUBUID,1,1" --map-groups="$HALAB_L_SUBGID,1,1" \
     --mount --propagation private /bin/sh "$@"
 }
 
@@ -117,7 +119,7 @@ main() {
       [ -z "${HALAB_L_GROUP:-}" ] || echo 0 >"$HALAB_L_GROUP/cgroup.procs"
       [ "$HALAB_L_OOM_SCORE" = 0 ] || echo "$HALAB_L_OOM_SCORE" >/proc/self/oom_score_adj
       if [ "$(id -u)" = 0 ]; then
-        unshare --mount --propagation private /bin/sh "$0" root
+        "$unshare" --mount --propagation private /bin/sh "$0" root
       elif [ -n "${HALAB_L_SUBUID:-}" ]; then
         with_lab_uid "$0" root
       else
@@ -136,7 +138,8 @@ main() {
     mounts
     [ -z "${HALAB_L_SUBUID:-}" ] || lend
     exec prlimit --nproc="$HALAB_L_PROCESSES" setpriv --reuid "$HALAB_L_UID" --regid "$HALAB_L_UID" --clear-groups --inh-caps=-all \
-      /bin/sh -c 'exec unshare --user --map-root-user --net --mount --pid --fork --kill-child --mount-proc /bin/sh "$HALAB_L_STAGE/mnt/app/src/engines/namespaces/enter.sh" lab'
+      "$unshare" --user --map-root-user --net --mount --pid --fork --kill-child --mount-proc \
+      /bin/sh "$stage/mnt/app/src/engines/namespaces/enter.sh" lab
     ;;
   take-back)
     shift

@@ -68,9 +68,10 @@ test('a lab of an ordinary user has a uid of its own, which has no rights over t
     const { checks } = JSON.parse(await halab('doctor', '--json')) as Diagnosis
     return checks.find(({ id }) => id === 'lab-users')
   }
-  const [sudo, usermod = '', ...args] = (await checkUsers())?.hint?.split(' ') ?? []
-  expect([sudo, usermod]).toEqual(['sudo', 'usermod'])
-  await run(usermod, args)
+  expect((await checkUsers())?.hint).toContain('halab setup --class')
+  // Only this line of the script is run, because the others would change the machine.
+  const script = await halab('setup', '--class', '--dry-run')
+  await run('sh', ['-c', /^usermod .*/m.exec(script)?.[0] ?? 'false'])
   expect(await checkUsers()).toMatchObject({ hint: null })
 
   await halab('up', 'single-control-plane', '--name', 'own', '--wait', 'usable')

@@ -14,7 +14,7 @@ const machine = {
 test('without ids for labs, a class is refused with the command that adds them, unless that is accepted', async () => {
   await expect(requireSeparateLabs(false, machine)).rejects.toMatchObject({
     code: 'labs-share-user',
-    hint: expect.stringContaining('sudo usermod --add-subuids'),
+    hint: expect.stringContaining('halab setup --class'),
   })
   await requireSeparateLabs(true, machine)
   await requireSeparateLabs(false, { ...machine, read: async () => 'ann:100000:65536' })

@@ -1,6 +1,7 @@
 /** Chooses the user of each lab, and makes the files of ended labs the user's again. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
+import { existsSync } from 'node:fs'
 import { readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -12,6 +13,7 @@ import {
   NO_ROOT_IDS,
   rootLabIds,
   thisMachine,
+  unshareProgram,
   type LabIds,
   type Machine,
 } from '../../toolchain/index.ts'
@@ -21,7 +23,7 @@ const ENTER = fileURLToPath(new URL('enter.sh', import.meta.url))
 const isRoot = () => process.getuid?.() === 0
 
 /**
- * Throws `labs-share-user`, with the command that helps, if the labs of different learners would run under the same
+ * Throws `labs-share-user`, with what to do, if the labs of different learners would run under the same
  * user, unless that is accepted.
  */
 export async function requireSeparateLabs(
@@ -92,7 +94,11 @@ export async function takeBack(...folders: readonly string[]): Promise<void> {
     if (uid === undefined || uid === process.getuid?.()) continue
     const ids = (await labIds(thisMachine())).find((each) => each.uid === uid)
     if (!ids) continue
-    const env = { PATH: process.env['PATH'], ...environmentOf(ids) }
+    const env = {
+      PATH: process.env['PATH'],
+      HALAB_L_UNSHARE: unshareProgram(existsSync),
+      ...environmentOf(ids),
+    }
     await once(spawn('/bin/sh', [ENTER, 'take-back', folder], { env, stdio: 'ignore' }), 'close')
   }
 }

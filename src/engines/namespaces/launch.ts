@@ -10,7 +10,7 @@ import { homedir } from 'node:os'
 import { join } from 'node:path'
 import { HalabError } from '../../errors.ts'
 import { checkoutDir } from '../../paths.ts'
-import { thisMachine, type SetFolders } from '../../toolchain/index.ts'
+import { thisMachine, unshareProgram, type SetFolders } from '../../toolchain/index.ts'
 import type { App } from '../app.ts'
 import { createGroup, createMemoryGroup } from './control-group.ts'
 import { environmentOf, freeLabIds, freeRootUid } from './lab-user.ts'
@@ -74,6 +74,7 @@ export async function launchInNamespaces(folders: LaunchFolders): Promise<number
           HALAB_L_RUN: folders.run,
           HALAB_L_ARCHIVE: folders.archive,
           HALAB_L_NODE: app.node,
+          HALAB_L_UNSHARE: unshareProgram(existsSync),
           HALAB_L_PROCESSES: String(limits.processes),
           HALAB_L_FILES_BYTES: String(limits.filesBytes),
           HALAB_L_OOM_SCORE: String(limits.oomScore),

@@ -1,7 +1,9 @@
 /** Checks whether this machine can run the engine by really trying it, with the same check as `halab doctor`. */
 import { checkNamespaces } from '../../toolchain/doctor-kernel.ts'
+import { distributionOf } from '../../toolchain/distribution.ts'
+import { TIMED_OUT } from '../../toolchain/finding.ts'
 import { thisMachine } from '../../toolchain/machine.ts'
-import { installCommand, missingPackages } from '../../toolchain/system-packages.ts'
+import { installHint, missingPackages, namesIn } from '../../toolchain/system-packages.ts'
 import type { Support } from '../types.ts'
 
 export async function support(): Promise<Support> {
@@ -19,13 +21,14 @@ export async function support(): Promise<Support> {
   // util-linux.
   if (!names.includes('util-linux')) {
     const { ok, message, hint } = await checkNamespaces(machine)
-    if (!ok) return missing('userns-forbidden', message, hint ?? 'run `halab doctor` for details')
+    const code = message === TIMED_OUT.message ? 'machine-busy' : 'userns-forbidden'
+    if (!ok) return missing(code, message, hint ?? 'run `halab doctor` for details')
   }
   if (packages.length === 0) return { ok: true, missing: [] }
   return missing(
     'missing-packages',
-    `system packages are missing: ${names.join(', ')}`,
-    installCommand(packages, machine.exists),
+    `system packages are missing: ${namesIn(distributionOf(machine.exists), packages).join(', ')}`,
+    installHint(packages, machine.exists),
   )
 }
 

@@ -3,9 +3,9 @@
  * node's settings in the container's termination message. `src/deploy/check` judges them.
  */
 import { writeFile } from 'node:fs/promises'
+import { checkFilter } from '../../../toolchain/doctor-filter.ts'
 import {
   checkBubblewrap,
-  checkFilter,
   checkLinks,
   checkNamespaces,
   forbiddingSetting,
