@@ -10,6 +10,7 @@ export const MAY_IMPORT = {
   'src/terminal': ['src/wire', 'src/engines/types.ts'],
   'src/cluster': ['src/wire'],
   'src/toolchain': ['src/wire'],
+  'src/setup': ['src/toolchain'],
   'src/kube': ['src/wire'],
   'src/evidence': ['src/wire'],
   'src/recording': ['src/wire', 'src/grading/labs/load.ts'],
@@ -56,6 +57,7 @@ export const MAY_IMPORT = {
     'src/terminal',
     'src/wire',
     'src/join/index.ts',
+    'src/setup/index.ts',
     'src/server/index.ts',
     // `halab results export --from` makes a gradebook without a server.
     'src/server/class/gradebook/index.ts',

@@ -47,6 +47,8 @@ const NO_CODES: ReadonlySet<string> = new Set([
   'class-expired',
   'class-open',
   'labs-share-user',
+  'no-setup',
+  'no-sudo',
 ])
 
 /**

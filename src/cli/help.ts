@@ -112,7 +112,7 @@ export const GROUPS: Readonly<Record<string, string>> = {
   ...{ 'class forget': CLASS_DATA, 'class labs start': 'Labs:' },
   ...{ lti: 'The course:', 'lti add': PLATFORMS, 'lti list': PLATFORMS, 'lti remove': PLATFORMS },
   ...{ runs: 'Recorded runs:', record: 'Recorded runs:' },
-  ...{ doctor: 'This machine:', toolchain: 'This machine:' },
+  ...{ doctor: 'This machine:', setup: 'This machine:', toolchain: 'This machine:' },
   ...{ results: 'The course:', 'results export': 'Commands:' },
   ...{ ci: 'The course:', 'ci check': 'Commands:', 'ci report': 'Commands:' },
   ...{ new: AUTHORS, 'new lab': 'Commands:' },

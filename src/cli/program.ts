@@ -20,6 +20,7 @@ import { addCiCommands } from './ci/program.ts'
 import { addClassCommands } from './class-program.ts'
 import { addClusterCommands } from './cluster-program.ts'
 import { addLtiCommands } from './commands/lti/program.ts'
+import type { SetupOptions } from './commands/setup.ts'
 import { courseOption, type ForCourse } from './course-option.ts'
 import { engineOption, servedEngineOption } from './engine-option.ts'
 import { demandCheckout } from './demand-checkout.ts'
@@ -133,6 +134,16 @@ function addMachineCommands(command: AddCommand, io: Io, end: End): void {
     .action(async ({ seats }: { seats?: number }) => {
       const { doctor } = await import('./commands/doctor.ts')
       end(await doctor(io, seats))
+    })
+  command('setup', 'prepare a Linux machine for labs: shows what needs root, and asks first')
+    .option('--class', 'also add what a class needs')
+    .addOption(new Option('--undo', 'remove everything that setup has added').conflicts('class'))
+    .option('--dry-run', 'only show the script')
+    .option('--yes', 'run the script without a question')
+    .action(async (options: SetupOptions) => {
+      const { setup } = await import('./commands/setup.ts')
+      using stop = stopSignals()
+      end(await setup(options, io, stop.signal))
     })
   command(
     'toolchain [sets...]',

@@ -1,6 +1,6 @@
-import { createInterface } from 'node:readline'
 import { HalabError } from '../../../errors.ts'
 import { counted } from '../../../words.ts'
+import { answer } from '../../answer.ts'
 import { EXIT } from '../../exit.ts'
 import { type Io, note, print, printJson } from '../../io.ts'
 import { connectClass } from './connect.ts'
@@ -33,22 +33,4 @@ This cannot be undone; \`halab class export FILE\` keeps a copy. Type yes to del
   if (io.json) printJson(io, { id: known, title, deleted: true })
   else print(io, `All data of “${oneLine(title)}” is deleted.`)
   return EXIT.done
-}
-
-/** Prints the question, and returns the line that the user types; empty at the end of the input. Throws after Ctrl+C. */
-async function answer(question: string, io: Io, signal: AbortSignal): Promise<string> {
-  io.stderr.write(question)
-  // The terminal itself edits the line, so Ctrl+C is a signal as in all other commands.
-  const lines = createInterface({ input: io.stdin, terminal: false })
-  const { promise, resolve } = Promise.withResolvers<string | null>()
-  const stop = () => resolve(null)
-  signal.addEventListener('abort', stop, { once: true })
-  lines.once('line', resolve)
-  lines.once('close', stop)
-  const typed = await promise
-  lines.close()
-  // Without Enter, the cursor is still behind the question.
-  if (typed === null) io.stderr.write('\n')
-  signal.throwIfAborted()
-  return typed?.trim().toLowerCase() ?? ''
 }
