@@ -128,6 +128,7 @@ export async function removeLeftovers(): Promise<void> {
 
 export { diagnoseKind } from './kind/doctor.ts'
 export { engineSupport, freeMemoryBytes } from './machine.ts'
+export { diagnoseLimits } from './namespaces/class-limits.ts'
 export { requireSeparateLabs } from './namespaces/lab-user.ts'
 export { connectRun, listRuns } from './runs.ts'
 export { endRun } from './start-agent.ts'

@@ -32,7 +32,7 @@
  *
  *   instructors and the owner
  *   GET    /api/classes                     ClassListing[] (owner only), newest first
- *   POST   /api/class/open      OpenRequest       201 ClassState (owner only)
+ *   POST   /api/class/open      OpenRequest       201 OpenedClass (owner only)
  *   POST   /api/class/change    ClassChange       ClassState
  *   POST   /api/class/seats/N/return  {}          {code}: a new return code, for a learner who has lost both devices
  *   POST   /api/class/seats/N/extend  {minutes}   ClassState
@@ -44,7 +44,7 @@
  *   POST   /api/class/roster    RosterRequest     RosterPreview; saved only with `save`
  *   GET    /api/class/export                      ClassFile, as a download; with `format=csv` the results as a spreadsheet
  *   POST   /api/class/gradebook                   see `gradebook.ts`
- *   POST   /api/class/import    ClassFile         201 ClassState (owner only)
+ *   POST   /api/class/import    ClassFile         201 OpenedClass (owner only)
  *   POST   /api/class/close     {}                ClassState; pauses the labs, deletes nothing
  *   POST   /api/class/forget    {}                204; deletes all data of the class. The owner has to name it: `?class=ID`
  */
@@ -234,6 +234,12 @@ export interface OpenRequest {
   readonly forgetAt?: string
   /** Open the class even though learners' labs would run under this user. */
   readonly sharedUser?: boolean
+}
+
+/** The answer to an `OpenRequest`. */
+export interface OpenedClass extends ClassState {
+  /** What the server's machine lacks for this class, such as limits for its labs. Absent if it lacks nothing. */
+  readonly warnings?: readonly ErrorBody[]
 }
 
 /** Only the given fields change. */

@@ -3,10 +3,12 @@
  * and version 2 limits their memory. Where this user may not create groups, labs are only separated by the kernel's
  * shares for sessions. On a machine with swap, a group also lets a paused lab give its memory back.
  */
-import { createHash } from 'node:crypto'
+import { execFile } from 'node:child_process'
+import { createHash, randomUUID } from 'node:crypto'
 import { constants, existsSync } from 'node:fs'
 import { access, mkdir, readFile, rmdir, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
+import { promisify } from 'node:util'
 import { retry } from '../../polling.ts'
 
 interface Place {
@@ -18,6 +20,8 @@ interface Place {
 
 /** The kernel ends the several hundred processes of a killed lab within a second or two, even on a busy machine. */
 const EMPTYING = { everyMs: 50, timeoutMs: 10_000 }
+const SERVER_GROUP = 'server'
+const MOVE_ROUNDS = 3
 const ROOT = '/sys/fs/cgroup'
 const placeHere = async (): Promise<Place> => ({
   root: ROOT,
@@ -33,7 +37,7 @@ export async function createGroup(
   memoryBytes: number | null,
   place?: Place,
 ): Promise<string | undefined> {
-  const { root, own } = place ?? (await placeHere())
+  const { root, own } = await settle(place ?? (await placeHere()))
   const parent = parentIn(root, own)
   if (parent === undefined) return undefined
   const group = join(parent, nameOf(runFolder))
@@ -52,6 +56,57 @@ export async function createGroup(
     return undefined
   }
 }
+
+/** What holds for the processes of a lab's group. */
+export interface GroupLimits {
+  readonly version: 1 | 2
+  readonly memory: boolean
+  readonly cpu: boolean
+}
+
+/** Creates a group as for a lab, lets a process join it as `enter.sh` does, and reads its limits back. */
+export async function tryGroup(memoryBytes: number): Promise<GroupLimits> {
+  const version = isUnified(ROOT) ? 2 : 1
+  const group = await createGroup(randomUUID(), memoryBytes)
+  if (group === undefined) return { version, memory: false, cpu: false }
+  try {
+    await promisify(execFile)('/bin/sh', ['-c', 'echo 0 >cgroup.procs'], { cwd: group })
+    const limit = await readFile(join(group, 'memory.max'), 'utf8').catch(() => '')
+    const cpu = existsSync(join(group, version === 2 ? 'cpu.weight' : 'cpu.shares'))
+    return { version, memory: Number(limit) === memoryBytes, cpu }
+  } catch {
+    return { version, memory: false, cpu: false }
+  } finally {
+    await removeWhenEmpty(group)
+  }
+}
+
+/**
+ * A service with `Delegate=yes` owns its group, but not the parent, and in version 2 a group with processes cannot pass
+ * controllers on. So the service's processes move to a group below, and labs get their groups beside that one.
+ */
+async function settle(place: Place): Promise<Place> {
+  const path = /^0::(\/.+)$/m.exec(place.own)?.[1]
+  if (path === undefined || !isUnified(place.root)) return place
+  const service = join(place.root, path)
+  if ((await mayWrite(dirname(service))) || !(await mayWrite(service))) return place
+  try {
+    await mkdir(join(service, SERVER_GROUP), { recursive: true })
+    // A process may start another one before it is moved.
+    for (let round = 0; round < MOVE_ROUNDS; round += 1)
+      for (const pid of (await readFile(join(service, 'cgroup.procs'), 'utf8')).match(/\d+/g) ?? [])
+        await writeFile(join(service, SERVER_GROUP, 'cgroup.procs'), pid).catch(() => undefined)
+    return { ...place, own: `0::${path}/${SERVER_GROUP}` }
+  } catch {
+    return place
+  }
+}
+
+const mayWrite = (path: string): Promise<boolean> =>
+  access(path, constants.W_OK).then(
+    () => true,
+    () => false,
+  )
 
 /**
  * Creates the group that counts a lab's memory, unless `createGroup` has done that. Returns the file with which the

@@ -1,6 +1,6 @@
 /** Creates the parts of the server that belong to classes. */
 import { availableParallelism } from 'node:os'
-import { requireSeparateLabs } from '../../engines/launch.ts'
+import { diagnoseLimits, requireSeparateLabs } from '../../engines/launch.ts'
 import { loadLabs } from '../../grading/labs/load.ts'
 import type { LabOwners } from '../people/lab-owners.ts'
 import type { CourseLesson } from '../pool/course.ts'
@@ -100,5 +100,9 @@ export function createClassParts(options: ClassOptions): ClassParts {
     endWatch: (learner, watcher) => sockets.endWatch(watcher, learner),
     // Each Pod has a user namespace of its own.
     requireSeparateLabs: options.runs.roomInCluster ? async () => undefined : requireSeparateLabs,
+    warningsFor: async (seats) =>
+      (options.runs.roomInCluster ? [] : await diagnoseLimits(seats)).flatMap(
+        ({ id, message, hint }) => (hint ? [{ code: id, message, hint }] : []),
+      ),
   }
 }

@@ -1,4 +1,5 @@
 /** The parts of the server that belong to classes. `index.ts` creates them. */
+import type { ErrorBody } from '../../errors.ts'
 import type { Activity } from './activity.ts'
 import type { ClassBook } from './book.ts'
 import type { Classroom } from './classroom.ts'
@@ -28,4 +29,6 @@ export interface ClassParts {
    * `isAccepted`.
    */
   requireSeparateLabs(isAccepted: boolean): Promise<void>
+  /** What this machine lacks for the labs of so many learners. */
+  warningsFor(seats: number): Promise<readonly ErrorBody[]>
 }

@@ -2,7 +2,7 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { z } from 'zod'
 import { HalabError } from '../../errors.ts'
-import type { ClassListing, ClassState } from '../../wire/class-api.ts'
+import type { ClassListing, ClassState, OpenedClass } from '../../wire/class-api.ts'
 import { signature } from '../class/classroom.ts'
 import { CHANGE, CLAIM, EXTEND, INVITE, MESSAGE, OPEN, SEAT } from '../class/input.ts'
 import type { ClassRecord, Member } from '../class/records.ts'
@@ -29,7 +29,10 @@ export function classRoutes(app: FastifyInstance, context: ServerContext): void 
     const wanted = check(OPEN, request.body)
     await context.requireSeparateLabs(wanted.sharedUser ?? false)
     const record = classroom.open(wanted)
-    return reply.code(201).send(classState(classSources, record, visitorOf(request).person))
+    const state = classState(classSources, record, visitorOf(request).person)
+    const warnings = await context.warningsFor(state.seatLimit)
+    const opened: OpenedClass = { ...state, ...(warnings.length > 0 && { warnings }) }
+    return reply.code(201).send(opened)
   })
 
   app.get('/api/class', ALLOW.staff, (request): ClassState =>

@@ -79,6 +79,14 @@ test('roster shows what was understood, with the columns that were chosen', asyn
   expect(server.asked[0]?.body).toMatchObject({ columns: { email: 1, login: null } })
 })
 
+test('what the server’s machine lacks for the class is shown, and the class is open', async () => {
+  const warnings = [{ code: 'class-limits', message: 'Labs have no limit', hint: 'Delegate one.' }]
+  await using _server = await scriptedServer({ 'POST /api/class/open': { ...STATE, warnings } })
+  const { status, stderr } = await halab(['class', 'open', 'HA day'])
+  expect(status).toBe(0)
+  expect(stderr).toContain('Warning: Labs have no limit.\n  Delegate one.\n')
+})
+
 test('a class that would share a user is refused, and the option to open it anyway is named', async () => {
   const error = { code: 'labs-share-user', message: 'The labs share a user', hint: 'Use root.' }
   await using _server = await scriptedServer({ 'POST /api/class/open': { error } })

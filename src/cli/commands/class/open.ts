@@ -1,7 +1,7 @@
 /** Opens a class, and prints everything that learners need to join it. */
 import { HalabError, isHalabError } from '../../../errors.ts'
 import { checkoutDir } from '../../../paths.ts'
-import type { ClassState, OpenRequest, RosterPreview } from '../../../wire/class-api.ts'
+import type { OpenedClass, OpenRequest, RosterPreview } from '../../../wire/class-api.ts'
 import { connectServer, type ServedEngine } from '../../../wire/server-client.ts'
 import type { ForCourse } from '../../course-option.ts'
 import { EXIT } from '../../exit.ts'
@@ -44,7 +44,7 @@ export async function openClass(options: OpenOptions, io: Io): Promise<number> {
     ...(words && { lessons: lessonsOf(await courseLessons(server), words) }),
     ...(sharedUser && { sharedUser }),
   }
-  const opened = await server.post<ClassState>('/api/class/open', request).catch(explainSharing)
+  const opened = await server.post<OpenedClass>('/api/class/open', request).catch(explainSharing)
   if (file === undefined) {
     show(opened, io)
     return EXIT.done
@@ -59,7 +59,7 @@ export async function openClass(options: OpenOptions, io: Io): Promise<number> {
         : client.post<RosterPreview>('/roster', { file, save: true }),
     )
     .catch((error: unknown) => ({ error }))
-  show(await client.state(), io)
+  show({ ...(await client.state()), ...(opened.warnings && { warnings: opened.warnings }) }, io)
   if ('error' in understood) throw understood.error
   note(io, rosterSummary(understood))
   if (understood.saved) return EXIT.done
@@ -101,7 +101,7 @@ export function explainSharing(error: unknown): never {
   })
 }
 
-function show(state: ClassState, io: Io): void {
+function show(state: OpenedClass, io: Io): void {
   if (io.json) return printJson(io, state)
   const { title, code, joinUrl } = state
   const bold = (text: string) => paint(io.stdout, 'bold', text)
@@ -111,6 +111,8 @@ function show(state: ClassState, io: Io): void {
   const picture = qrCode(joinUrl, io.stdout)
   if (picture !== null) print(io, `${picture}\n`)
   if (page.startsWith('http:')) note(io, ONLY_HERE)
+  for (const { message, hint } of state.warnings ?? [])
+    note(io, `${paint(io.stderr, 'yellow', 'Warning:')} ${message}.\n  ${hint}`)
   note(io, '`halab class show --watch` shows the learners, those who need help first.')
 }
 

@@ -22,7 +22,7 @@ export async function swapCheck(
   if (await hasGroups()) return note(`Paused labs of a class give their memory back; ${free}`, null)
   return note(
     `${free}, but paused labs move there only when memory is short, because halab cannot create a control group for their memory`,
-    'For a class, run halab as root, or with: systemd-run --user --scope halab serve   (version 2 of control groups needs Linux 5.19 or newer for this)',
+    'For a class, run halab as root, or with: systemd-run --user --scope -p Delegate=yes halab serve   (version 2 of control groups needs Linux 5.19 or newer for this)',
   )
 }
 
