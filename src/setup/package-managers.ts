@@ -44,7 +44,7 @@ const dnf: PackageManager = {
   repair: [],
   list: "rpm --query --all --queryformat '%{NAME}\\n'",
   // In dnf's table, each package is at the start of a line, after one space.
-  foresee: `dnf --assumeno ${DNF_INSTALL} "$@" | grep '^ [^ ]' | cut -d ' ' -f 2`,
+  foresee: `dnf --assumeno ${DNF_INSTALL} "$@" 2>/dev/null | grep '^ [^ ]' | cut -d ' ' -f 2`,
   install: `dnf -y ${DNF_INSTALL} "$@"`,
   has: ['rpm', '--query'],
   remove: ['rpm', '--erase'],

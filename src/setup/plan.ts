@@ -2,10 +2,14 @@
 import { HalabError } from '../errors.ts'
 import { distributionOf } from '../toolchain/distribution.ts'
 import { checkInotify, INOTIFY_SETTING } from '../toolchain/doctor-inotify.ts'
-import { APPARMOR_SETTING, FORBIDDING, forbiddingSetting } from '../toolchain/doctor-kernel.ts'
+import {
+  APPARMOR_SETTING,
+  FORBIDDING,
+  forbiddingSetting,
+  tryNamespaces,
+} from '../toolchain/doctor-kernel.ts'
 import { doctorChecks } from '../toolchain/doctor.ts'
 import type { Check } from '../toolchain/finding.ts'
-import { tryNamespaces } from '../toolchain/lab-probe.ts'
 import { checkLabUsers, freeIdRange, labIds } from '../toolchain/lab-users.ts'
 import { INOTIFY } from '../toolchain/limits.ts'
 import { readSetting, type Machine } from '../toolchain/machine.ts'

@@ -1,7 +1,6 @@
 /** Checks the kernel's packet filter, with rules of the kinds that labs and kube-proxy write. */
-import { untriable } from './doctor-kernel.ts'
+import { tryInLab, untriable } from './doctor-kernel.ts'
 import { failed, fine, TIMED_OUT, wrong, type Finding } from './finding.ts'
-import { tryInLab } from './lab-probe.ts'
 import type { Machine } from './machine.ts'
 
 /** nft ends an error with a line that only marks its place, so only the first line is kept. */
@@ -28,7 +27,9 @@ const SERVICES_BY_NFTABLES = nft(
 
 const SERVICES_BY_IPTABLES = [
   ...['sh', '-ec'],
-  `iptables -t nat -A OUTPUT -m comment --comment halab -m addrtype --dst-type LOCAL -m statistic --mode random --probability 0.5 -j DNAT --to-destination 10.0.0.1
+  // The older kind of iptables takes a lock in /run, which the probe may not create.
+  `export XTABLES_LOCKFILE=/dev/null
+iptables -t nat -A OUTPUT -m comment --comment halab -m addrtype --dst-type LOCAL -m statistic --mode random --probability 0.5 -j DNAT --to-destination 10.0.0.1
 iptables -t nat -A POSTROUTING -j MASQUERADE --random-fully
 iptables -A FORWARD -m conntrack --ctstate NEW -j REJECT`,
 ]

@@ -1,7 +1,6 @@
 /** Checks the kernel's limit for inotify instances, with which the programs of a lab watch their files. */
-import { untriable } from './doctor-kernel.ts'
+import { tryInLab, untriable } from './doctor-kernel.ts'
 import { failed, fine, wrong, type Finding } from './finding.ts'
-import { tryInLab } from './lab-probe.ts'
 import { INOTIFY } from './limits.ts'
 import { readSetting, type Machine } from './machine.ts'
 

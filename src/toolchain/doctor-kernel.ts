@@ -3,10 +3,10 @@
  * itself; settings are read only to explain a failure.
  */
 import { failed, fine, TIMED_OUT, wrong, type Finding } from './finding.ts'
-import { tryInLab, tryNamespaces } from './lab-probe.ts'
 import { readSetting, type Machine } from './machine.ts'
-import { NO_ROOT_IDS } from './root-ids.ts'
+import { NO_ROOT_IDS, rootLabIds } from './root-ids.ts'
 import { installHint, missingPackages } from './system-packages.ts'
+import { unshareProgram } from './unshare.ts'
 
 export const APPARMOR_SETTING = 'kernel.apparmor_restrict_unprivileged_userns'
 
@@ -27,13 +27,46 @@ function containerHint({ container }: Machine): string {
   return `${container ? 'Use' : 'If halab runs in a container, use'} halab’s own container, with ${OWN_CONTAINER}. Another container needs these options of Docker: ${CONTAINER_OPTIONS}`
 }
 
+/** The advice if no setting explains why namespaces or mounts were refused. */
+async function refusalHint(machine: Machine): Promise<string> {
+  return !machine.container && (await confinesBubblewrap(machine))
+    ? '`halab setup` adds an AppArmor profile for labs, because this machine confines their programs.'
+    : containerHint(machine)
+}
+
+const MOUNT_THEN_RUN = ['sh', '-c', 'mount -t tmpfs halab /tmp && exec "$@"', 'sh']
+
+/**
+ * Takes the steps of `enter.sh`, and returns the problem, or null. Root first mounts in a namespace of its own, which
+ * needs CAP_SYS_ADMIN, and then changes to an unprivileged uid.
+ */
+export async function tryInLab(machine: Machine, argv: readonly string[]): Promise<string | null> {
+  const unshare = unshareProgram(machine.exists)
+  const inLab = [
+    ...[unshare, '--user', '--map-root-user', '--net', '--mount', '--pid'],
+    ...['--fork', '--kill-child', '--mount-proc', ...argv],
+  ]
+  if (!machine.isRoot) return machine.problemOf(inLab)
+  const ids = await rootLabIds(machine)
+  if (!ids) return NO_ROOT_IDS.message
+  return machine.problemOf([
+    ...[unshare, '--mount', '--propagation', 'private', ...MOUNT_THEN_RUN],
+    ...['setpriv', `--reuid=${ids.first}`, `--regid=${ids.first}`, '--clear-groups', '--'],
+    ...inLab,
+  ])
+}
+
+/** Tries only to create the namespaces, and to mount in them. */
+export const tryNamespaces = (machine: Machine): Promise<string | null> =>
+  tryInLab(machine, [...MOUNT_THEN_RUN, 'true'])
+
 export async function checkNamespaces(machine: Machine): Promise<Finding> {
   const problem = await tryNamespaces(machine)
   if (problem === null) return fine('Ordinary users can create namespaces')
   if (problem === NO_ROOT_IDS.message) return wrong(problem, NO_ROOT_IDS.hint)
   const setting = problem === TIMED_OUT.message ? undefined : await forbiddingSetting(machine)
   if (!setting)
-    return failed('A lab’s namespaces cannot be created', problem, containerHint(machine))
+    return failed('A lab’s namespaces cannot be created', problem, await refusalHint(machine))
   const { name, value, fixedValue } = setting
   return wrong(
     `User namespaces are forbidden: ${name} is ${value}`,
@@ -100,10 +133,7 @@ export async function checkBubblewrap(machine: Machine): Promise<Finding> {
       `This bubblewrap is too old: ${problem}`,
       'Labs need bubblewrap 0.5 or newer: Debian 12 and Ubuntu 22.04 have it.',
     )
-  const hint = (await confinesBubblewrap(machine))
-    ? 'AppArmor confines bubblewrap on this machine. `halab setup` adds a profile for labs.'
-    : containerHint(machine)
-  return failed('bubblewrap cannot create a node here', problem, hint)
+  return failed('bubblewrap cannot create a node here', problem, await refusalHint(machine))
 }
 
 export async function checkLinks(machine: Machine): Promise<Finding> {

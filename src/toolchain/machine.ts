@@ -105,8 +105,13 @@ function problemOf([program = '', ...argv]: readonly string[]): Promise<string |
     // `unshare --fork` ignores SIGTERM.
     const options = { cwd: '/', timeout: PROBE_TIMEOUT_MS, killSignal: 'SIGKILL', env } as const
     execFile(program, argv, options, (error, _stdout, stderr) => {
+      // mount ends its errors with a line that only points to dmesg.
+      const lines = stderr
+        .trim()
+        .split('\n')
+        .filter((line) => !line.includes('dmesg(1)'))
       if (error?.killed) resolve(TIMED_OUT.message)
-      else resolve(error ? stderr.trim().split('\n').at(-1) || error.message : null)
+      else resolve(error ? lines.at(-1) || error.message : null)
     })
   })
 }

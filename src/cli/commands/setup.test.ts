@@ -49,7 +49,7 @@ test.each(['\n', 'no\n', ''])(
   async (typed) => {
     const { status, stderr } = await run({}, typed)
     expect({ status, calls: noted('calls') }).toEqual({ status: 1, calls: '' })
-    expect(stderr).toMatch(/^Before labs can run.*\[y\/N\]\s*$/s)
+    expect(stderr).toMatch(/^To run the course’s labs.*\[y\/N\]\s*$/s)
   },
 )
 

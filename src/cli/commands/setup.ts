@@ -70,13 +70,13 @@ function machineOfUser(): Machine {
 }
 
 /** Standard output gets only the script, so that it can be saved as a file. */
-function show(script: string, { undo, dryRun }: SetupOptions, io: Io): void {
+function show(script: string, { undo, dryRun, class: isForClass }: SetupOptions, io: Io): void {
   if (io.json && dryRun) return
   note(
     io,
     undo
       ? 'This script removes what `halab setup` has added. It needs root:\n'
-      : 'Before labs can run on this machine, a few things have to be set up as root.\nThis script is all that would run, and `halab setup --undo` reverses it:\n',
+      : `To run ${isForClass ? 'the labs of a class' : 'the course’s labs'} on this machine, a few things have to be set up as root.\nThis script is all that would run, and \`halab setup --undo\` reverses it:\n`,
   )
   const stream = io.json ? io.stderr : io.stdout
   stream.write(`${script.replace(/^# .*/gm, (title) => paint(stream, 'bold', title))}\n`)
