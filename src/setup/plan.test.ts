@@ -21,7 +21,8 @@ test.each([
   ['debian', 'apt-get', 'iproute2 procps perl-base hostname', 'netcat-openbsd bind9-dnsutils'],
   ['ubuntu', 'apt-get', 'iproute2 procps perl-base hostname', 'netcat-openbsd bind9-dnsutils'],
   [
-    ...['fedora', 'dnf'],
+    'fedora',
+    'dnf',
     'iproute procps-ng perl-interpreter perl-Errno perl-Fcntl perl-POSIX perl-Socket perl-constant hostname',
     'netcat bind-utils',
   ],
