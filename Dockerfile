@@ -43,7 +43,8 @@ RUN mkdir /package && if [ -e package-lock.json ]; then \
 
 FROM ${SYSTEM_IMAGE}
 # The labs of a class get users of their own through newuidmap and newgidmap. With the set-uid bit, these two programs would
-# need SYS_ADMIN; with a file capability, each needs only that capability.
+# need SYS_ADMIN; with a file capability, each needs only that capability. The copy of unshare has the path to which
+# `halab setup` attaches an AppArmor profile on an Ubuntu host.
 RUN apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \
     bash-completion bind9-dnsutils bubblewrap ca-certificates curl haproxy iproute2 iptables iputils-ping jq keepalived \
     less libcap2-bin libstdc++6 nano netbase netcat-openbsd nftables openssl procps socat uidmap vim \
@@ -52,6 +53,7 @@ RUN apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-ins
   && find / -xdev -type f -perm /6000 -exec chmod a-s {} + \
   && setcap cap_setuid+ep /usr/bin/newuidmap cap_setgid+ep /usr/bin/newgidmap \
   && install -d -o halab -g halab -m 700 /var/lib/halab /run/halab \
+  && install -D /usr/bin/unshare /usr/local/lib/halab/unshare \
   && ln -s /opt/halab/halab /usr/local/bin/halab
 COPY --from=programs --chown=1000:1000 /var/cache/halab /var/cache/halab
 COPY --from=dependencies /opt/halab/node_modules /opt/halab/node_modules

@@ -6,6 +6,7 @@ import { spawn } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { HalabError } from '../../errors.ts'
+import { isInContainer } from '../../paths.ts'
 
 /**
  * Returns the name of the container engine's command: Docker, unless KIND_EXPERIMENTAL_PROVIDER names Podman or only
@@ -72,9 +73,9 @@ export function docker(args: readonly string[], options: DockerOptions = {}): Pr
   })
 }
 
-/** What the commands print if their engine is stopped. The second text is that of Docker 29. */
+/** What the commands print if their engine is stopped. The second text is that of Docker 29, and the last that of `docker info --format`. */
 const STOPPED =
-  /cannot connect to the docker daemon|failed to connect to the docker api|connection refused|is the docker daemon running/i
+  /cannot connect to the docker daemon|failed to connect to the docker api|connection refused|is the docker daemon running|indirection through nil pointer/i
 
 export function notRunning(): HalabError {
   const message = `${engineCommand()} cannot connect to a running engine`
@@ -93,6 +94,10 @@ function refusal(command: string, args: readonly string[], said: string): HalabE
 }
 
 export function noEngine(cause?: unknown): HalabError {
+  if (isInContainer())
+    return new HalabError('no-container-engine', 'halab’s container has no container engine', {
+      hint: 'For labs with real kubelets, start halab on the machine itself, with --native.',
+    })
   return new HalabError('no-container-engine', `${engineCommand()} could not be started`, {
     hint: 'install Docker or Podman, or use --engine namespaces',
     cause,

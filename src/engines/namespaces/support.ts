@@ -1,7 +1,9 @@
 /** Checks whether this machine can run the engine by really trying it, with the same check as `halab doctor`. */
 import { checkNamespaces } from '../../toolchain/doctor-kernel.ts'
+import { distributionOf } from '../../toolchain/distribution.ts'
+import { TIMED_OUT } from '../../toolchain/finding.ts'
 import { thisMachine } from '../../toolchain/machine.ts'
-import { installCommand, missingPackages } from '../../toolchain/system-packages.ts'
+import { installHint, missingPackages, namesIn } from '../../toolchain/system-packages.ts'
 import type { Support } from '../types.ts'
 
 export async function support(): Promise<Support> {
@@ -9,8 +11,8 @@ export async function support(): Promise<Support> {
   if (machine.platform !== 'linux') {
     return missing(
       'no-linux',
-      'the namespaces engine needs Linux',
-      'use a virtual machine with Linux, or --engine kind; on the page, choose containers below Start lab',
+      'Labs need Linux, which Docker or Podman can provide',
+      'Install and start Docker Desktop or Podman. Then start halab again with --container.',
     )
   }
   const packages = missingPackages(['lab'], machine.exists)
@@ -19,13 +21,14 @@ export async function support(): Promise<Support> {
   // util-linux.
   if (!names.includes('util-linux')) {
     const { ok, message, hint } = await checkNamespaces(machine)
-    if (!ok) return missing('userns-forbidden', message, hint ?? 'run `halab doctor` for details')
+    const code = message === TIMED_OUT.message ? 'machine-busy' : 'userns-forbidden'
+    if (!ok) return missing(code, message, hint ?? 'run `halab doctor` for details')
   }
   if (packages.length === 0) return { ok: true, missing: [] }
   return missing(
     'missing-packages',
-    `system packages are missing: ${names.join(', ')}`,
-    installCommand(packages, machine.exists),
+    `system packages are missing: ${namesIn(distributionOf(machine.exists), packages).join(', ')}`,
+    installHint(packages, machine.exists),
   )
 }
 

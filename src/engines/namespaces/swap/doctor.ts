@@ -1,11 +1,14 @@
 /** The check `swap` of `halab doctor`: whether the paused labs of a class give their memory back. It never fails, because labs work without. */
+import { isInContainer } from '../../../paths.ts'
 import type { Check } from '../../../toolchain/index.ts'
 import { mayCreateMemoryGroup } from '../control-group.ts'
 import { SWAP_LIMITS } from './limits.ts'
 import { meminfo, type Meminfo } from './meminfo.ts'
 
 export async function diagnoseSwap(): Promise<readonly Check[]> {
-  return process.platform === 'linux' ? [await swapCheck(meminfo(), mayCreateMemoryGroup)] : []
+  // In its container, halab can neither add swap nor create the control groups that make use of swap.
+  if (process.platform !== 'linux' || isInContainer()) return []
+  return [await swapCheck(meminfo(), mayCreateMemoryGroup)]
 }
 
 export async function swapCheck(
@@ -22,7 +25,7 @@ export async function swapCheck(
   if (await hasGroups()) return note(`Paused labs of a class give their memory back; ${free}`, null)
   return note(
     `${free}, but paused labs move there only when memory is short, because halab cannot create a control group for their memory`,
-    'For a class, run halab as root, or with: systemd-run --user --scope halab serve   (version 2 of control groups needs Linux 5.19 or newer for this)',
+    'For a class, run halab as root, or with: systemd-run --user --scope -p Delegate=yes halab serve   (version 2 of control groups needs Linux 5.19 or newer for this)',
   )
 }
 
