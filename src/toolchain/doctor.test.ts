@@ -118,6 +118,11 @@ test.each(['user-namespaces', 'bubblewrap', 'links', 'filter', 'inotify'])(
   },
 )
 
+test('a kernel that cannot filter bridges lacks only cuts between single nodes', async () => {
+  const found = await find('filter', failing(/table bridge/))
+  expect(found).toMatchObject({ ok: true, hint: expect.stringContaining('--from') })
+})
+
 test('inotify must suffice for one more lab, and for all labs of an ordinary user’s class', async () => {
   const read = async () => '128\n'
   expect(await find('inotify', { ...failing(/syscall/), read })).toMatchObject({
