@@ -110,7 +110,7 @@ test('undo reverses the recorded changes, with the first value of a setting', as
   const text = scriptOf(await planUndo(fakeMachine({ files })))
   expect(text).toContain('apparmor_parser --remove')
   expect(text.match(/^echo .*/gm)).toEqual([`echo 128 >${INOTIFY}`])
-  expect(text).toContain('usermod --del-subuids 100000-165535 --del-subgids 100000-165535 ann')
+  expect(text).toContain("sed -i '/^ann:100000:65536$/d' /etc/subuid /etc/subgid")
 })
 
 test('undo keeps what other packages need, and leaves out what was never installed', async () => {

@@ -4,7 +4,7 @@ import type { Machine } from '../toolchain/index.ts'
 import { REMOVE_PROFILE } from './apparmor.ts'
 import { PACKAGE_MANAGERS } from './package-managers.ts'
 import { removable } from './packages.ts'
-import { readRecord, RECORD_FOLDER } from './record.ts'
+import { readRecord, RECORD_FOLDER, type SetupRecord } from './record.ts'
 import type { Step } from './script.ts'
 import { restoreSetting } from './settings.ts'
 
@@ -15,14 +15,19 @@ export async function planUndo(machine: Machine): Promise<readonly Step[]> {
   return [
     ...(hasProfile ? [REMOVE_PROFILE] : []),
     ...settings.map(({ name, value }) => restoreSetting(name, value)),
-    ...ids.map(({ user, range }) => ({
-      title: `Take the user ids for labs from ${user}`,
-      // The account may be gone.
-      commands: [`usermod --del-subuids ${range} --del-subgids ${range} ${user} || true`],
-    })),
+    ...ids.map(takeIds),
     ...(await packageSteps(machine, packages)),
     { title: 'Remove the record of the changes', commands: [`rm -r ${RECORD_FOLDER}`] },
   ]
+}
+
+/** `usermod --del-subuids` cannot be used, because it refuses while the user has a process. */
+function takeIds({ user, range }: SetupRecord['ids'][number]): Step {
+  const [first = 0, last = 0] = range.split('-').map(Number)
+  return {
+    title: `Take the user ids for labs from ${user}`,
+    commands: [`sed -i '/^${user}:${first}:${last - first + 1}$/d' /etc/subuid /etc/subgid`],
+  }
 }
 
 async function packageSteps(machine: Machine, names: readonly string[]): Promise<readonly Step[]> {
