@@ -18,15 +18,15 @@ test('a machine that has everything needs no step, and there is nothing to undo'
 })
 
 test.each([
-  ['debian', 'apt-get', 'iproute2 procps perl-base hostname', 'netcat-openbsd bind9-dnsutils'],
-  ['ubuntu', 'apt-get', 'iproute2 procps perl-base hostname', 'netcat-openbsd bind9-dnsutils'],
+  ['debian', 'apt-get', 'iproute2 procps perl-base', 'hostname netcat-openbsd bind9-dnsutils'],
+  ['ubuntu', 'apt-get', 'iproute2 procps perl-base', 'hostname netcat-openbsd bind9-dnsutils'],
   [
     'fedora',
     'dnf',
-    'iproute procps-ng perl-interpreter perl-Errno perl-Fcntl perl-POSIX perl-Socket perl-constant hostname',
-    'netcat bind-utils',
+    'iproute procps-ng perl-interpreter perl-Errno perl-Fcntl perl-POSIX perl-Socket perl-constant',
+    'hostname netcat bind-utils',
   ],
-  ['arch', 'pacman', 'iproute2 procps-ng perl inetutils', 'openbsd-netcat bind'],
+  ['arch', 'pacman', 'iproute2 procps-ng perl', 'inetutils openbsd-netcat bind'],
 ])('%s gets its own packages from %s', async (system, program, forLabs, forTerminals) => {
   const without = ['ip', 'watch', 'perl', 'hostname', 'nc', 'dig']
   const text = await script({ system: system as Facts['system'], without })

@@ -75,8 +75,6 @@ export const systemPackages: readonly SystemPackage[] = [
   { name: 'perl-base', use: 'lab', files: [program('perl')] },
   { name: 'keepalived', use: 'lab', files: [program('keepalived')] },
   { name: 'openssl', use: 'lab', files: [program('openssl')] },
-  // Gives each Pod its name.
-  { name: 'hostname', use: 'lab', files: [program('hostname')] },
   {
     name: 'bash-completion',
     use: 'learner',
@@ -86,6 +84,7 @@ export const systemPackages: readonly SystemPackage[] = [
   { name: 'nano', use: 'learner', files: [program('nano')] },
   { name: 'jq', use: 'learner', files: [program('jq')] },
   { name: 'curl', use: 'learner', files: [program('curl')] },
+  { name: 'hostname', use: 'learner', files: [program('hostname')] },
   { name: 'less', use: 'learner', files: [program('less')] },
   { name: 'iputils-ping', use: 'learner', files: [program('ping')] },
   { name: 'netcat-openbsd', use: 'learner', files: [program('nc')] },

@@ -5,6 +5,7 @@
  */
 import { createServer } from 'node:net'
 import { join } from 'node:path'
+import { setTimeout as delay } from 'node:timers/promises'
 import { capture } from '../child.mjs'
 import { optionValue } from '../command-line.mjs'
 import { root } from '../folders.mjs'
@@ -19,6 +20,8 @@ export const CONTAINER = process.env.HALAB_CONTAINER || 'halab'
 export const INSIDE = ['sh', '/opt/halab/src/launcher/container/inside.sh']
 /** The same ports as a server on this machine tries. */
 const PORTS = Array.from({ length: 20 }, (_, step) => 4321 + step)
+/** How long the launcher waits for the removal of the last container. */
+const REMOVAL_SECONDS = 30
 
 /**
  * Throws `no-container-engine`, `no-image`, `port-in-use`, `container-failed`.
@@ -53,8 +56,10 @@ export async function ensureContainer(name, { command, words }) {
   await removeStopped(name)
   const options = runOptions({ ...engine, separatesLabs, port: wanted ?? (await freePort()) })
   const { status, stderr } = await capture([name, 'run', ...options, image, ...INSIDE, 'keep'])
+  if (status === 0) return
   // Another command may have started the container at the same time.
-  if (status === 0 || (await look(name))) return
+  await removeStopped(name)
+  if (await look(name)) return
   const isPort = /address already in use|port is already allocated|ports are not available/i.test(
     stderr,
   )
@@ -103,13 +108,20 @@ async function removeIfIdle(engine) {
 }
 
 /**
- * Compose leaves its container behind after Ctrl-C. A container of this name that is not halab's stays.
+ * Waits until the name is free, or belongs to a running container again. Compose leaves its container behind after Ctrl-C,
+ * and the engine needs some seconds to remove one that has just ended. A container of this name that is not halab's stays.
  * @param {EngineName} engine
  */
 async function removeStopped(engine) {
   const filters = [`--filter=name=^${CONTAINER}$`, '--filter=label=dev.halab.container']
-  const { stdout } = await capture([engine, 'ps', '--all', '--quiet', ...filters])
-  if (stdout.trim() !== '') await capture([engine, 'rm', CONTAINER])
+  for (let seconds = 0; seconds < REMOVAL_SECONDS; seconds += 1) {
+    const { stdout } = await capture([engine, 'ps', '--all', '--format={{.State}}', ...filters])
+    if (stdout.trim() === '' || (await look(engine))) return
+    // Another command may be just starting a container that is only created.
+    if (stdout.trim() !== 'created' || seconds > REMOVAL_SECONDS / 2)
+      await capture([engine, 'rm', CONTAINER])
+    await delay(1000)
+  }
 }
 
 async function freePort() {
