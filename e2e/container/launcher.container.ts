@@ -52,7 +52,12 @@ test('npm start -- --container serves labs, and the container ends after the las
   expect((await halab(['ls'])).stdout).toContain('drain-blocked')
   await halab(['down', '--all'])
   await expect.poll(isRunning, { timeout: 180_000 }).toBe(false)
-  await expectProgress(page, await printedLink(start()))
+  const second = start()
+  await expectProgress(page, await printedLink(second))
+
+  // The server in the container ends even if the launcher cannot tell it to.
+  process.kill(-second.pid!, 'SIGKILL')
+  await expect.poll(() => page.request.get(link.origin).then(Boolean, () => false)).toBe(false)
 })
 
 test('commands reach the container with the user’s input and files', async () => {

@@ -5,14 +5,17 @@ import { readdir, symlink } from 'node:fs/promises'
 import { join } from 'node:path'
 import { cachedDataVersionTag } from 'node:v8'
 import { goldenKey } from '../cluster/golden-key.ts'
-import { cacheDir, checkoutDir, isPackage } from '../paths.ts'
+import { cacheDir, checkoutDir, isInContainer, isPackage, stateDir } from '../paths.ts'
 import type { ProgramSet } from '../wire/addons.ts'
 
-export const goldenDir = () => join(cacheDir(), 'golden')
+/** The cache of halab's container is lost with each container, but its state is in a volume. */
+const preparedDir = () => (isInContainer() ? join(stateDir(), 'prepared') : cacheDir())
+
+export const goldenDir = () => join(preparedDir(), 'golden')
 export const goldenPath = (programs: readonly ProgramSet[]) =>
   join(goldenDir(), `${goldenKey(programs)}.db`)
 
-export const compiledRoot = () => join(cacheDir(), 'compiled')
+export const compiledRoot = () => join(preparedDir(), 'compiled')
 /**
  * Returns the folder of Node's compile cache, which is different for each state of the sources. Node checks every entry
  * against the source file, so a wrong folder would only make the start slower.

@@ -64,7 +64,7 @@ test('later commands reach the same container, and return its exit status', () =
     stdout: 'in the container: check mine\n',
     stderr: '',
   })
-  expect(mac.calls().map(([, verb]) => verb)).toEqual(['exec', 'exec'])
+  expect(mac.calls().map(([, verb]) => verb)).toEqual(['exec', 'exec', 'exec'])
 })
 
 test('a container with labs is kept, even if that means another port', () => {

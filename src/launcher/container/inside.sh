@@ -4,7 +4,7 @@
 #   look                      prints the published port, and whether the launcher may replace the container
 #   put-file, put-folder PATH writes standard input, or the tar archive on it, to PATH
 #   run CALL FOLDER ARGUMENT… runs halab in FOLDER
-#   stop CALL                 stops that command, as Ctrl-C does
+#   guard CALL                sends that command SIGTERM for each line of standard input, and at its end
 #   changed CALL PATH…        lists the files at or below these paths that the command has written
 #   forget CALL               removes the command's files
 set -eu
@@ -12,6 +12,12 @@ set -eu
 # Each command and each lab has a session of its own. The argument says how many sessions do not count.
 is_busy() {
   [ "$(ps -e -o sid= | sort -u | wc -l)" -gt "$1" ]
+}
+
+stop() {
+  # The command may be just starting, or may have ended.
+  [ -s "$1/pid" ] || sleep 1
+  kill -TERM "$(cat "$1/pid")" || :
 }
 
 step=$1
@@ -51,10 +57,9 @@ run)
   shift 2
   exec halab "$@"
   ;;
-stop)
-  # The command may be just starting.
-  [ -s "$1/pid" ] || sleep 1
-  kill -TERM "$(cat "$1/pid")"
+guard)
+  while read -r _; do stop "$1"; done
+  stop "$1"
   ;;
 changed)
   began=$1/pid

@@ -41,7 +41,11 @@ const withoutPort = (words) =>
           ![word, `${word}=${words[at + 1]}`, `${words[at - 1]}=${word}`].includes('--port=0'),
       )
 
-/** @param {EngineName} engine @param {string} call @param {string} folder @param {readonly string[]} words */
+/**
+ * The engine passes no signal on to a command, and leaves it running when its client ends. So a guard runs beside the
+ * command, and stops it when the launcher asks, or when the launcher is gone.
+ * @param {EngineName} engine @param {string} call @param {string} folder @param {readonly string[]} words
+ */
 async function attach(engine, call, folder, words) {
   // A terminal in the container mixes standard error into standard output, so all three must be terminals.
   const isTerminal = [0, 1, 2].every(isatty)
@@ -69,14 +73,18 @@ async function attach(engine, call, folder, words) {
       stdio: 'inherit',
       // Docker would print advertisements after the command.
       env: { ...process.env, DOCKER_CLI_HINTS: 'false' },
-      // A signal ends the engine's client, but not the command. So Ctrl-C must not reach the client.
+      // Ctrl-C must not end the client, which still has to deliver the command's last output and its status.
       detached: !isTerminal && process.platform !== 'win32',
     },
   )
-  /** @type {Promise<unknown> | undefined} */
-  let stopping
-  const stop = () => (stopping = capture([engine, 'exec', CONTAINER, ...INSIDE, 'stop', call]))
-  const status = await catchingSignals(statusOf(child), stop)
-  await stopping
+  const guard = spawn(engine, ['exec', '--interactive', CONTAINER, ...INSIDE, 'guard', call], {
+    stdio: ['pipe', 'ignore', 'ignore'],
+    detached: process.platform !== 'win32',
+  })
+  const guarded = statusOf(guard)
+  guard.stdin.on('error', () => undefined)
+  const status = await catchingSignals(statusOf(child), () => guard.stdin.write('stop\n'))
+  guard.stdin.end()
+  await guarded
   return status
 }
