@@ -26,6 +26,10 @@ COPY src/disk src/disk
 COPY src/toolchain src/toolchain
 # The sets of programs besides those that every lab needs, separated by spaces.
 ARG PROGRAMS="coredns helm knative kubeadm kubernetes-previous metrics-server prometheus"
+ARG GOPROXY HALAB_MIRROR_KUBERNETES HALAB_MIRROR_ETCD HALAB_MIRROR_CRICTL HALAB_MIRROR_COREDNS HALAB_MIRROR_HELM \
+  HALAB_MIRROR_METRICS_SERVER HALAB_MIRROR_PROMETHEUS
+# Go fetches a newer Go if a program needs one.
+ENV GOTOOLCHAIN=auto
 RUN echo '{ "type": "module" }' >package.json \
   && HALAB_CACHE=/var/cache/halab node_modules/node-linux-*/bin/node src/toolchain/for-image.ts ${PROGRAMS}
 
@@ -43,13 +47,14 @@ RUN mkdir /package && if [ -e package-lock.json ]; then \
 
 FROM ${SYSTEM_IMAGE}
 # The labs of a class get users of their own through newuidmap and newgidmap. With the set-uid bit, these two programs would
-# need SYS_ADMIN; with a file capability, each needs only that capability. The copy of unshare has the path to which
-# `halab setup` attaches an AppArmor profile on an Ubuntu host.
+# need SYS_ADMIN; with a file capability, each needs only that capability. The labs' ids are below 65536, because a rootless
+# container has no others. The copy of unshare has the path to which `halab setup` attaches an AppArmor profile on Ubuntu.
 RUN apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \
     bash-completion bind9-dnsutils bubblewrap ca-certificates curl haproxy iproute2 iptables iputils-ping jq keepalived \
     less libcap2-bin libstdc++6 nano netbase netcat-openbsd nftables openssl procps socat uidmap vim \
   && rm -rf /var/lib/apt/lists/* \
   && useradd --uid 1000 --create-home --shell /bin/bash halab \
+  && echo halab:2000:60000 | tee /etc/subuid >/etc/subgid \
   && find / -xdev -type f -perm /6000 -exec chmod a-s {} + \
   && setcap cap_setuid+ep /usr/bin/newuidmap cap_setgid+ep /usr/bin/newgidmap \
   && install -d -o halab -g halab -m 700 /var/lib/halab /run/halab \

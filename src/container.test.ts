@@ -54,7 +54,10 @@ test('Compose, the dev container and the launcher give the container the same ri
   expect(rights(runOptions({ isPodman: false, separatesLabs: false, port: 4321 }))).toEqual(
     ofCompose,
   )
-  expect(rights(JSON.parse(read('.devcontainer/devcontainer.json')).runArgs)).toEqual(ofCompose)
+  // The tools that set up a dev container run as root, and need Docker's usual capabilities. halab's user has none.
+  expect(rights(JSON.parse(read('.devcontainer/devcontainer.json')).runArgs)).toEqual(
+    ofCompose.slice(1),
+  )
 })
 
 test('the launcher knows every Node that comes with halab', () => {

@@ -45,5 +45,5 @@ test('a class needs its two capabilities, and then each lab has a user of its ow
   expect(await inside(...open)).toContain(`${origin}/join`)
   await inside('halab', 'up', 'single-control-plane', '--name', 'one')
   const users = (await inside('ps', '-C', 'etcd', '-o', 'uid=')).split('\n').map(Number)
-  expect(Math.min(...users)).toBeGreaterThan(100_000)
+  expect(Math.min(...users)).toBeGreaterThan(2000)
 })

@@ -6,13 +6,13 @@ export interface StopSignals extends Disposable {
 }
 
 /**
- * Listens for the signals that stop a command. The first signal removes the listeners, so a second Ctrl-C ends the
- * program immediately.
+ * Listens for the signals that stop a command. Shortly after the first signal, the listeners are removed, so a second
+ * Ctrl-C ends the program immediately.
  */
 export function stopSignals(): StopSignals {
   const controller = new AbortController()
   const stop = () => {
-    release()
+    setTimeout(release, ECHO_MS).unref()
     controller.abort(new HalabError('interrupted', 'the command was interrupted'))
   }
   const release = () => {
@@ -22,3 +22,5 @@ export function stopSignals(): StopSignals {
   return { signal: controller.signal, [Symbol.dispose]: release }
 }
 const NAMES = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
+/** One signal to a process group can arrive twice: directly, and from npm or the launcher, which pass it on. */
+const ECHO_MS = 300

@@ -3,9 +3,9 @@
  * Decides whether a command runs on this machine or in halab's container. Labs and progress are in one of the two places,
  * so the choice is remembered, and later commands follow it.
  */
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { ENGINES, findEngine, isEngineName } from './container/engine.mjs'
+import { ENGINES, findEngine, isEngineName, isInstalled } from './container/engine.mjs'
 import { stateDir } from './folders.mjs'
 import { LaunchError, note } from './messages.mjs'
 import { whyNoLabs } from './native.mjs'
@@ -29,54 +29,59 @@ export async function choosePlace(line) {
   if (process.env.HALAB_IN_CONTAINER === '1') return undefined
   const last = remembered()
   const place = line.place ?? placeIn(process.env.HALAB_PLACE)
-  const leavesLabs = LEAVES_LABS.includes(line.command) && !line.isHelp
   if (place === 'native') {
-    if (leavesLabs && line.place) leaveContainer(last)
+    if (line.place && leavesLabs(line)) leaveContainer(last)
     return undefined
   }
-  if (place === undefined && last === 'native') return undefined
-  const engine = await engineFor(line, place, isEngineName(last) ? last : undefined)
-  if (engine && engine !== last && leavesLabs && (line.place || !place)) remember(engine)
-  return engine
-}
-
-/**
- * @param {CommandLine} line @param {'container' | undefined} place @param {EngineName | undefined} last
- * @returns {Promise<EngineName | undefined>}
- */
-async function engineFor({ command, isHelp }, place, last) {
-  const startsLabs = STARTS_LABS.includes(command) && !isHelp
-  /** @param {EngineName} engine @param {string} why */
-  const chosen = (engine, why) => {
-    if (startsLabs && !(last && command === 'up'))
-      note(`halab runs in a ${ENGINES[engine]} container, ${why}.`)
-    return engine
+  if (place === undefined && line.isHelp) return undefined
+  /** @param {string} where */
+  const tell = (where) => startsLabs(line) && note(`halab runs ${where}.`)
+  if (place === undefined && last === 'native') {
+    tell('on this machine, as it did last time; --container changes that')
+    return undefined
   }
-  // The progress is in a volume of the last engine, so no other engine is tried.
-  if (last) return chosen(last, 'as it did last time; --native changes that')
-  if (place) {
-    const found = await findEngine()
-    if (found instanceof LaunchError) throw found
-    return chosen(found.name, 'as you asked')
+  // The progress is in a volume of the last engine, so no other one is tried while that is installed.
+  if (isEngineName(last) && (!startsLabs(line) || (await isInstalled(last)))) {
+    tell(`in a ${ENGINES[last]} container, as it did last time; --native changes that`)
+    return last
   }
-  if (isHelp || (process.platform === 'linux' && !startsLabs)) return undefined
-  const obstacle = await obstacleHere()
-  if (obstacle === undefined) return undefined
+  const why = place ? 'as you asked' : await reasonForContainer(line)
+  if (why === undefined) return undefined
   const found = await findEngine()
   if (found instanceof LaunchError) {
+    if (place) throw found
     // On Linux, the command itself reports what is missing.
-    if (startsLabs && process.platform !== 'linux')
+    if (startsLabs(line) && process.platform !== 'linux')
       note(`Lessons and recordings work, but no labs: ${found.message}.\n  ${found.hint}`)
     return undefined
   }
-  return found.forbidsNamespaces ? undefined : chosen(found.name, `because ${obstacle}`)
+  if (!place && found.forbidsNamespaces) return undefined
+  tell(`in a ${ENGINES[found.name]} container, ${why}`)
+  return found.name
 }
 
-/** Why labs cannot run on this machine; undefined if they can. */
-async function obstacleHere() {
+/**
+ * Call this when the container is running. A choice that has not worked must not hold for later commands.
+ * @param {EngineName} engine @param {CommandLine} line
+ */
+export function rememberContainer(engine, line) {
+  const isChoice = line.place !== undefined || !process.env.HALAB_PLACE
+  if (isChoice && leavesLabs(line) && engine !== remembered()) remember(engine)
+}
+
+/** @param {CommandLine} line */
+const startsLabs = ({ command, isHelp }) => STARTS_LABS.includes(command) && !isHelp
+/** @param {CommandLine} line */
+const leavesLabs = ({ command, isHelp }) => LEAVES_LABS.includes(command) && !isHelp
+
+/** @param {CommandLine} line @returns {Promise<string | undefined>} undefined if the command should run on this machine */
+async function reasonForContainer(line) {
   const { platform } = process
-  if (platform === 'linux') return whyNoLabs()
-  return `labs need Linux, and this is ${SYSTEMS[platform] ?? platform}`
+  if (platform !== 'linux')
+    return `because labs need Linux, and this is ${SYSTEMS[platform] ?? platform}`
+  const obstacle = startsLabs(line) ? await whyNoLabs() : undefined
+  // If labs have run here before, the user's progress is here, and the container would seem to have lost it.
+  return obstacle && !existsSync(join(stateDir(), 'runs')) ? `because ${obstacle}` : undefined
 }
 
 /** @param {string | undefined} value */

@@ -1,4 +1,5 @@
 /** The launcher's decisions, with a stand-in for `docker`. macOS and Windows are only simulated. */
+import { execFileSync } from 'node:child_process'
 import { describe, expect, test } from 'vitest'
 import { stateDir as halabsStateDir } from '../paths.ts'
 import { stateDir } from './folders.mjs'
@@ -76,7 +77,7 @@ test('a container with labs is kept, even if that means another port', () => {
     /port-in-use .* only port 4999\n.*docker stop halab/,
   )
   expect(mac.halab('serve').stdout).toBe('in the container: serve\n')
-  expect(mac.calls().filter(([, verb]) => verb !== 'exec')).toEqual([])
+  expect(mac.calls().filter(([, verb]) => verb === 'rm' || verb === 'run')).toEqual([])
 })
 
 test('Podman is used if Docker does not run, with its own options, and stays the choice', () => {
@@ -135,6 +136,57 @@ test('on Linux, labs run natively if they can, and the container is used until -
   expect(linux.halab('ls').stdout).toBe('in the container: ls\n')
   expect(linux.halab('serve --native').stderr).toContain('--container returns to the container')
   expect(linux.halab('ls').stdout).toBe('natively: ls\n')
+})
+
+test('a machine on which labs have run keeps its progress in sight, even if they cannot run now', () => {
+  const linux = laptop('linux')
+  linux.install('docker')
+  linux.write('state/runs/tour-abcd/evidence.jsonl', '')
+  expect(linux.halab('serve', { OBSTACLE: 'bwrap is missing' }).stdout).toBe('natively: serve\n')
+})
+
+test('a container that has never started is not remembered', () => {
+  const linux = laptop('linux')
+  linux.install('docker')
+  expect(linux.halab('serve --container', { HALAB_IMAGE: 'example/none' }).status).toBe(3)
+  expect(linux.halab('serve').stdout).toBe('natively: serve\n')
+})
+
+test('a flag that npm has taken for its own still counts, and a remembered --native is named', () => {
+  const windows = laptop('win32')
+  windows.install('docker')
+  expect(windows.halab('serve', { npm_config_native: 'true' }).stdout).toBe('natively: serve\n')
+  expect(windows.halab('serve').stderr).toContain('as it did last time; --container changes that')
+})
+
+test('a clone gets the published image, unless it has new files or commits', () => {
+  const mac = laptop('darwin')
+  const git = (line: string) =>
+    execFileSync(
+      'git',
+      ['-c', 'user.name=a', '-c', 'user.email=a@example.org', ...line.split(' ')],
+      { cwd: mac.folder },
+    )
+  mac.install('docker', { published: PUBLISHED })
+  mac.write('package-lock.json', '{}')
+  mac.write('.gitignore', 'engines\nstate\n')
+  for (const line of [
+    'init -q',
+    'add .',
+    'commit -qm first',
+    'update-ref refs/remotes/origin/main HEAD',
+  ])
+    git(line)
+  git('remote add origin git@github.com:Some-Team/halab.git')
+  const image = () => {
+    mac.halab('serve', { PATH: `${mac.folder}/bin:${process.env['PATH']}` })
+    return only(mac.calls(), 'run')[0]?.at(-4)
+  }
+  expect(image()).toBe(PUBLISHED)
+  mac.write('labs/new/lab.ts', '')
+  expect(image()).toBe('halab:local')
+  for (const line of ['add .', 'commit -qm second']) git(line)
+  expect(image()).toBe('halab:local')
 })
 
 test('the launcher and halab have the same state folder', () => {

@@ -25,7 +25,7 @@ export async function copyIn(engine, { host, inside, isCourse, isWritten }) {
     const found = await fs.stat(host).catch(() => undefined)
     // Check this now, because the command may run for an hour.
     if (isWritten && !isCourse) {
-      await fs.mkdir(dirname(host), { recursive: true })
+      await makeFolder(dirname(host))
       await fs.access(dirname(host), fs.constants.W_OK)
       if (found?.isDirectory()) throw new Error('it is a folder')
       await capture([engine, 'exec', CONTAINER, 'mkdir', '-p', posix.dirname(inside)])
@@ -50,8 +50,8 @@ export async function copyIn(engine, { host, inside, isCourse, isWritten }) {
 async function putFolder(engine, host, inside, leftOut) {
   // Without this variable, macOS adds a file with extended attributes for each file.
   const env = { ...process.env, COPYFILE_DISABLE: '1' }
-  const args = ['-c', '-f', '-', ...leftOut.map((name) => `--exclude=${name}`), '.']
-  const tar = spawn('tar', args, { cwd: host, env, stdio: ['ignore', 'pipe', 'inherit'] })
+  const args = ['-c', '-f', '-', '-C', host, ...leftOut.map((name) => `--exclude=${name}`), '.']
+  const tar = spawn('tar', args, { env, stdio: ['ignore', 'pipe', 'inherit'] })
   const [status] = await Promise.all([
     statusOf(tar),
     put(engine, ['put-folder', inside], tar.stdout),
@@ -115,7 +115,7 @@ async function fetchFile(engine, inside, host) {
   const target = await fs.realpath(host).catch(() => host)
   const part = join(dirname(target), `.${basename(target)}.${process.pid}`)
   const earlier = await fs.stat(target).catch(() => undefined)
-  await fs.mkdir(dirname(target), { recursive: true })
+  await makeFolder(dirname(target))
   const output = await fs.open(part, 'w', earlier ? earlier.mode & 0o777 : 0o600)
   try {
     const child = spawn(engine, ['exec', CONTAINER, 'cat', inside], {
@@ -134,3 +134,6 @@ async function fetchFile(engine, inside, host) {
 
 /** @param {unknown} error */
 const messageOf = (error) => (error instanceof Error ? error.message : String(error))
+
+/** Windows refuses `mkdir` for the root of a drive, although it exists. @param {string} folder */
+const makeFolder = (folder) => fs.access(folder).catch(() => fs.mkdir(folder, { recursive: true }))

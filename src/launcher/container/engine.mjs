@@ -22,6 +22,9 @@ const ANSWER_MS = 60_000
 /** @param {unknown} word @returns {word is EngineName} */
 export const isEngineName = (word) => word === 'docker' || word === 'podman'
 
+/** @param {EngineName} name */
+export const isInstalled = async (name) => (await capture([name, '--version'])).status !== NOT_FOUND
+
 /**
  * Returns the first engine that works. Otherwise returns the error `no-container-engine`, about the first that is installed.
  * @param {EngineName} [only] @returns {Promise<Engine | LaunchError>}

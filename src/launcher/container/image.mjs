@@ -1,10 +1,10 @@
 // @ts-check
 /** Provides the image of halab's container: the published one if there is one, otherwise one that is built here. */
 import { createHash } from 'node:crypto'
-import { readFileSync } from 'node:fs'
+import { readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { capture, runAttached } from '../child.mjs'
-import { isCheckout, lockFile, root } from '../folders.mjs'
+import { isCheckout, root } from '../folders.mjs'
 import { LaunchError, note } from '../messages.mjs'
 
 /** @typedef {import('./engine.mjs').EngineName} EngineName */
@@ -15,6 +15,8 @@ const LOCAL = 'halab:local'
 const SOURCES = 'dev.halab.sources'
 /** A variable with one of these names after `HALAB_` sets that argument of the Dockerfile. */
 const BUILD_ARGUMENTS = ['NODE_IMAGE', 'GO_IMAGE', 'SYSTEM_IMAGE', 'PROGRAMS']
+/** These variables reach the build under their own names. */
+const OF_DOWNLOADS = /^(HALAB_MIRROR_\w+|GOPROXY|(https?|no)_proxy|(HTTPS?|NO)_PROXY)$/
 
 /**
  * Returns the image's name. Throws `no-image`.
@@ -46,7 +48,7 @@ export function publishedName(repository, version) {
   return path && `ghcr.io/${path.toLowerCase()}:${version}`
 }
 
-/** The published image, unless files of the checkout were changed, and a text that changes when the sources do. */
+/** The published image, unless the checkout has work of the user's own, and a text that changes when the sources do. */
 async function origin() {
   /** @type {{ version: string, repository?: string | { url: string } }} */
   const { version, repository } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
@@ -57,14 +59,25 @@ async function origin() {
   }
   /** @param {readonly string[]} args Without git, the answer is empty. */
   const git = async (...args) => (await capture(['git', ...args], { cwd: root })).stdout.trim()
-  const [commit, changes, remote] = await Promise.all([
+  const [commit, changed, added, pushed, remote] = await Promise.all([
     git('rev-parse', 'HEAD'),
-    git('diff', 'HEAD'),
+    git('diff', '--name-only', '-z', 'HEAD'),
+    git('ls-files', '--others', '--exclude-standard', '-z'),
+    git('for-each-ref', '--contains=HEAD', 'refs/remotes', 'refs/tags'),
     git('remote', 'get-url', 'origin'),
   ])
-  const hash = createHash('sha256').update(readFileSync(lockFile)).update(commit).update(changes)
-  const published = changes === '' ? publishedName(named ?? remote, version) : undefined
-  return { published, sources: `${version}-${hash.digest('hex').slice(0, 16)}` }
+  const own = `${changed}${added}`.split('\0').filter(Boolean)
+  // Without git, the lock file's time tells one download from another.
+  const files = commit ? own : ['package-lock.json']
+  const times = files.map(
+    (file) => `${file} ${statSync(join(root, file), { throwIfNoEntry: false })?.mtimeMs}`,
+  )
+  const hash = createHash('sha256')
+    .update([commit, ...times].join('\n'))
+    .digest('hex')
+  const hasOwnWork = own.length > 0 || (commit !== '' && pushed === '')
+  const published = hasOwnWork ? undefined : publishedName(named ?? remote, version)
+  return { published, sources: `${version}-${hash.slice(0, 16)}` }
 }
 
 /** @param {EngineName} engine @param {string} image @returns {Promise<string | undefined>} undefined without the image */
@@ -88,6 +101,8 @@ async function build(engine, sources) {
   const args = BUILD_ARGUMENTS.filter((name) => process.env[`HALAB_${name}`] !== undefined).map(
     (name) => `--build-arg=${name}=${process.env[`HALAB_${name}`]}`,
   )
+  for (const name of Object.keys(process.env))
+    if (OF_DOWNLOADS.test(name)) args.push(`--build-arg=${name}`)
   if (
     !(await withProgress([
       engine,

@@ -46,9 +46,13 @@ put-file)
   ;;
 put-folder)
   umask 077
-  rm -rf "$1"
-  mkdir -p "$1"
-  tar -x --warning=none -C "$1"
+  # A running server may be reading the folder, so it is replaced only when the new one is complete.
+  mkdir -p "$1" "$1.$$"
+  tar -x --warning=none -C "$1.$$"
+  mv "$1" "$1.$$.old"
+  mv "$1.$$" "$1"
+  chmod -R u+w "$1.$$.old"
+  rm -rf "$1.$$.old"
   ;;
 run)
   mkdir -p "$1" "$2"

@@ -6,7 +6,7 @@ import { isatty } from 'node:tty'
 import { capture, catchingSignals, statusOf } from '../child.mjs'
 import { copyBack, copyIn } from './copy-files.mjs'
 import { namedFiles, STREAMS } from './named-files.mjs'
-import { CONTAINER, ensureContainer, INSIDE } from './start.mjs'
+import { CONTAINER, INSIDE } from './start.mjs'
 
 /** @typedef {import('./engine.mjs').EngineName} EngineName */
 
@@ -14,14 +14,24 @@ import { CONTAINER, ensureContainer, INSIDE } from './start.mjs'
 const PASSED =
   /^(HALAB_(GOGC|IDLE_MINUTES|LTI_MAX_CLASSES|MAX_LABS|MIRROR_\w+|PROXY_MODE|PUBLIC_ORIGIN)|(NO|FORCE)_COLOR|(GITHUB_)?CODESPACE\w*|(https?|no)_proxy|(HTTPS?|NO)_PROXY)$/
 
+/** The copy of the user's certificate authorities, with which a class or a proxy may be trusted. */
+const AUTHORITIES = 'authorities.pem'
+
 /**
- * Returns the command's exit status.
+ * Returns the command's exit status. The container must be running.
  * @param {EngineName} engine @param {import('../command-line.mjs').CommandLine} line
  */
 export async function runInContainer(engine, line) {
-  await ensureContainer(engine, line)
   const call = `/tmp/call-${randomUUID().slice(0, 8)}`
   const { words, folder, files } = namedFiles(withoutPort(line.words), { call, cwd: process.cwd() })
+  const authorities = process.env.NODE_EXTRA_CA_CERTS
+  if (authorities)
+    files.push({
+      host: authorities,
+      inside: `${call}/${AUTHORITIES}`,
+      isCourse: false,
+      isWritten: false,
+    })
   for (const file of files) await copyIn(engine, file)
   const status = await attach(engine, call, folder, words)
   for (const file of files) if (file.isWritten) await copyBack(engine, call, file)
@@ -60,6 +70,9 @@ async function attach(engine, call, folder, words) {
       : reads
         ? ['--interactive']
         : []),
+    ...(process.env.NODE_EXTRA_CA_CERTS
+      ? [`--env=NODE_EXTRA_CA_CERTS=${call}/${AUTHORITIES}`]
+      : []),
     // Times such as `--ends 17:00` mean the user's time zone.
     `--env=TZ=${Intl.DateTimeFormat().resolvedOptions().timeZone}`,
     ...Object.keys(process.env)

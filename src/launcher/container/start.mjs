@@ -54,8 +54,22 @@ export async function ensureContainer(name, { command, words }) {
   const image = await ensureImage(name)
   if (running) await removeIfIdle(name)
   await removeStopped(name)
-  const options = runOptions({ ...engine, separatesLabs, port: wanted ?? (await freePort()) })
-  const { status, stderr } = await capture([name, 'run', ...options, image, ...INSIDE, 'keep'])
+  const port = wanted ?? (await freePort())
+  /** @param {boolean} isPodman */
+  const run = (isPodman) =>
+    capture([
+      name,
+      'run',
+      ...runOptions({ isPodman, separatesLabs, port }),
+      image,
+      ...INSIDE,
+      'keep',
+    ])
+  const first = await run(engine.isPodman)
+  // Docker's client may talk to Podman, which cannot take a seccomp profile from it.
+  const { status, stderr } = first.stderr.includes('opening seccomp profile')
+    ? await run(true)
+    : first
   if (status === 0) return
   // Another command may have started the container at the same time.
   await removeStopped(name)
