@@ -118,7 +118,7 @@ const NODE = [
   ...['bwrap', '--unshare-user', '--unshare-net', '--unshare-pid', '--unshare-uts'],
   ...['--unshare-ipc', '--uid', '0', '--gid', '0', '--cap-add', 'ALL', '--die-with-parent'],
   ...['--ro-bind', '/', '/', '--proc', '/proc', '--dev', '/dev'],
-  ...['--clearenv', '--perms', '1777', '--tmpfs', '/tmp', '--as-pid-1'],
+  ...['--hostname', 'node', '--clearenv', '--perms', '1777', '--tmpfs', '/tmp', '--as-pid-1'],
 ]
 /** Root on a node needs its capabilities to create the namespaces of a Pod. */
 const POD = ['unshare', '--net', '--uts', '--mount', 'true']

@@ -18,6 +18,7 @@ import { ensureImage } from './image.mjs'
 export const CONTAINER = process.env.HALAB_CONTAINER || 'halab'
 /** The words that run a step of `inside.sh`. */
 export const INSIDE = ['sh', '/opt/halab/src/launcher/container/inside.sh']
+const SECCOMP = join(root, 'deploy/seccomp/halab-lab.json')
 /** The same ports as a server on this machine tries. */
 const PORTS = Array.from({ length: 20 }, (_, step) => 4321 + step)
 /** How long the launcher waits for the removal of the last container. */
@@ -55,20 +56,15 @@ export async function ensureContainer(name, { command, words }) {
   if (running) await removeIfIdle(name)
   await removeStopped(name)
   const port = wanted ?? (await freePort())
-  /** @param {boolean} isPodman */
-  const run = (isPodman) =>
-    capture([
-      name,
-      'run',
-      ...runOptions({ isPodman, separatesLabs, port }),
-      image,
-      ...INSIDE,
-      'keep',
-    ])
+  /** @param {boolean} isPodman @param {string} [seccomp] */
+  const run = (isPodman, seccomp) => {
+    const options = runOptions({ isPodman, seccomp, separatesLabs, port })
+    return capture([name, 'run', ...options, image, ...INSIDE, 'keep'])
+  }
   const first = await run(engine.isPodman)
-  // Docker's client may talk to Podman, which cannot take a seccomp profile from it.
-  const { status, stderr } = first.stderr.includes('opening seccomp profile')
-    ? await run(true)
+  // Podman cannot open the profile if its virtual machine does not see halab's folder, or if Docker's client talks to it.
+  const { status, stderr } = /seccomp profile/.test(first.stderr)
+    ? await run(true, 'unconfined')
     : first
   if (status === 0) return
   // Another command may have started the container at the same time.
@@ -88,13 +84,10 @@ export async function ensureContainer(name, { command, words }) {
 
 /**
  * The same options as compose.yaml has.
- * @param {{ isPodman: boolean, separatesLabs: boolean, port: number }} settings
+ * @param {{ isPodman: boolean, seccomp?: string, separatesLabs: boolean, port: number }} settings
  */
-export function runOptions({ isPodman, separatesLabs, port }) {
-  // Podman's own seccomp profile allows namespaces.
-  const unconfined = isPodman
-    ? ['unmask=ALL']
-    : [`seccomp=${join(root, 'deploy/seccomp/halab-lab.json')}`, 'systempaths=unconfined']
+export function runOptions({ isPodman, seccomp = SECCOMP, separatesLabs, port }) {
+  const unconfined = [`seccomp=${seccomp}`, isPodman ? 'unmask=ALL' : 'systempaths=unconfined']
   const capabilities = separatesLabs ? ['SETUID', 'SETGID'] : []
   return [
     ...['--detach', '--rm', '--init', `--name=${CONTAINER}`, '--cap-drop=ALL'],
