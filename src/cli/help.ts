@@ -138,8 +138,7 @@ export const ARGUMENTS: Readonly<Record<string, string>> = {
   lessons:
     'lessons (etcd/quorum), modules (etcd) or labs; by default all. A later part runs after its earlier parts',
   names: 'recordings, by the names in content/recordings; by default all',
-  stages:
-    'prettier, astro, eslint, tsc, imports, knip, unit, integration, browser, lessons, gate; by default all',
+  stages: 'such as check, unit, browser or container; `halab test --full --list` names all',
   sets: 'coredns, metrics-server, knative, helm, prometheus, kind',
   'lti remove id': 'id of a platform; `halab lti list` shows it',
   node: 'a node, such as cp-1, w-1, lb-1 or workstation',

@@ -20,7 +20,7 @@ export interface Listening {
  */
 export function portsToTry(wanted: number | undefined, env = process.env): readonly number[] {
   const { defaultPort, portTries } = SERVER_LIMITS
-  if (isInContainer(env)) return [wanted ?? (Number(env['HALAB_PORT']) || defaultPort)]
+  if (isInContainer(env)) return [wanted || Number(env['HALAB_PORT']) || defaultPort]
   const first = wanted ?? defaultPort
   return Array.from({ length: portTries }, (_, step) => (first === 0 ? 0 : first + step))
 }

@@ -23,7 +23,7 @@ const AUTHORITIES = 'authorities.pem'
  */
 export async function runInContainer(engine, line) {
   const call = `/tmp/call-${randomUUID().slice(0, 8)}`
-  const { words, folder, files } = namedFiles(withoutPort(line.words), { call, cwd: process.cwd() })
+  const { words, folder, files } = namedFiles(line.words, { call, cwd: process.cwd() })
   const authorities = process.env.NODE_EXTRA_CA_CERTS
   if (authorities)
     files.push({
@@ -40,16 +40,26 @@ export async function runInContainer(engine, line) {
 }
 
 /**
- * `--port 0` asks for any free port. That is the port which the container publishes, and the server's default there.
- * @param {readonly string[]} words
+ * The engine's options for the command's standard input.
+ * @param {readonly string[]} words @param {boolean} isTerminal
  */
-const withoutPort = (words) =>
-  words[0] !== 'serve' && words[0] !== 'join'
-    ? words
-    : words.filter(
-        (word, at) =>
-          ![word, `${word}=${words[at + 1]}`, `${words[at - 1]}=${word}`].includes('--port=0'),
-      )
+function inputOptions(words, isTerminal) {
+  // With the default keys for detaching, a shell in the lab would not get Ctrl-P.
+  if (isTerminal)
+    return ['--interactive', '--tty', '--detach-keys=ctrl-^,ctrl-^', '--env=TERM=xterm-256color']
+  // The engine reads all input that it is given, even if the command does not. That would break a shell's `while read`.
+  const namesStream = words.some((word) => STREAMS.includes(word.replace(/^--.*=/, '')))
+  return namesStream || words[0] === 'exec' || words[0] === 'shell' ? ['--interactive'] : []
+}
+
+/** The engine's options for the command's environment. @param {string} call */
+function settingOptions(call) {
+  const variables = Object.keys(process.env).filter((name) => PASSED.test(name))
+  // Times such as `--ends 17:00` mean the user's time zone.
+  variables.push(`TZ=${Intl.DateTimeFormat().resolvedOptions().timeZone}`)
+  if (process.env.NODE_EXTRA_CA_CERTS) variables.push(`NODE_EXTRA_CA_CERTS=${call}/${AUTHORITIES}`)
+  return variables.map((each) => `--env=${each}`)
+}
 
 /**
  * The engine passes no signal on to a command, and leaves it running when its client ends. So a guard runs beside the
@@ -59,26 +69,7 @@ const withoutPort = (words) =>
 async function attach(engine, call, folder, words) {
   // A terminal in the container mixes standard error into standard output, so all three must be terminals.
   const isTerminal = [0, 1, 2].every(isatty)
-  // The engine reads all input that it is given, even if the command does not. That would break a shell's `while read`.
-  const reads =
-    words[0] === 'exec' ||
-    words[0] === 'shell' ||
-    words.some((word) => STREAMS.includes(word.replace(/^--.*=/, '')))
-  const options = [
-    ...(isTerminal
-      ? ['--interactive', '--tty', '--detach-keys=ctrl-^,ctrl-^', '--env=TERM=xterm-256color']
-      : reads
-        ? ['--interactive']
-        : []),
-    ...(process.env.NODE_EXTRA_CA_CERTS
-      ? [`--env=NODE_EXTRA_CA_CERTS=${call}/${AUTHORITIES}`]
-      : []),
-    // Times such as `--ends 17:00` mean the user's time zone.
-    `--env=TZ=${Intl.DateTimeFormat().resolvedOptions().timeZone}`,
-    ...Object.keys(process.env)
-      .filter((name) => PASSED.test(name))
-      .map((name) => `--env=${name}`),
-  ]
+  const options = [...inputOptions(words, isTerminal), ...settingOptions(call)]
   const child = spawn(
     engine,
     ['exec', ...options, CONTAINER, ...INSIDE, 'run', call, folder, ...words],

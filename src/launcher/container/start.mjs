@@ -55,10 +55,18 @@ export async function ensureContainer(name, { command, words }) {
   const image = await ensureImage(name)
   if (running) await removeIfIdle(name)
   await removeStopped(name)
-  const port = wanted ?? (await freePort())
+  await startContainer(engine, image, { separatesLabs, port: wanted ?? (await freePort()) })
+}
+
+/**
+ * @param {import('./engine.mjs').Engine} engine @param {string} image
+ * @param {{ separatesLabs: boolean, port: number }} settings
+ */
+async function startContainer(engine, image, settings) {
+  const { name } = engine
   /** @param {boolean} isPodman @param {string} [seccomp] */
   const run = (isPodman, seccomp) => {
-    const options = runOptions({ isPodman, seccomp, separatesLabs, port })
+    const options = runOptions({ ...settings, isPodman, seccomp })
     return capture([name, 'run', ...options, image, ...INSIDE, 'keep'])
   }
   const first = await run(engine.isPodman)
