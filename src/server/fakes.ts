@@ -85,6 +85,7 @@ async function startFakeAgent(socketPath: string): Promise<FakeAgent> {
     'POST /v1/faults': () => ({ fault: 'kill', target: 'cp-1', at: RUN.startedAt, evidence: 3 }),
     'POST /v1/terminals/t1/close': () => [],
     'POST /v1/terminals': () => ({ id: 't3', node: 'cp-1', title: 'cp-1', exited: false }),
+    'POST /v1/claim': () => RUN,
     'POST /v1/pause': () => ({ name: RUN.name, state: 'paused' }),
     'POST /v1/end': () => ({ name: RUN.name, state: 'ended' }),
   }
@@ -97,6 +98,8 @@ async function startFakeAgent(socketPath: string): Promise<FakeAgent> {
       const answer = answers[key]
       const error = { code: 'wrong-state', message: 'not now', hint: 'wait' }
       if (incoming.url?.startsWith('/v1/evidence')) {
+        // The end of this answer would tell the server that its prepared lab has ended.
+        if (incoming.headers['x-halab-client'] === 'pool') return response.flushHeaders()
         const first = firstLineOf(new URL(incoming.url, 'http://agent').searchParams, 2)
         response.end(['{"n":1,"kind":"lab"}\n', '{"n":2,"kind":"lab"}\n'].slice(first - 1).join(''))
       } else if (answer) response.end(JSON.stringify(answer()))

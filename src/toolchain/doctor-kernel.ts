@@ -34,7 +34,8 @@ async function refusalHint(machine: Machine): Promise<string> {
     : containerHint(machine)
 }
 
-const MOUNT_THEN_RUN = ['sh', '-c', 'mount -t tmpfs halab /tmp && exec "$@"', 'sh']
+/** As in `enter.sh`, the mount hides only /mnt. */
+const MOUNT_THEN_RUN = ['sh', '-c', 'mount -t tmpfs halab /mnt && exec "$@"', 'sh']
 
 /**
  * Takes the steps of `enter.sh`, and returns the problem, or null. Root first mounts in a namespace of its own, which

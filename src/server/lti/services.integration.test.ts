@@ -105,7 +105,8 @@ test('a check of a learner’s lab reaches the gradebook, and an imported result
   const file = (await fixture.api(session, 'GET', '/api/progress/export')).json
   const labs = [{ lab: 'tour', score: 3, max: 3, at: new Date().toISOString() }]
   await fixture.api(session, 'POST', '/api/progress/import', { ...file, labs })
-  await fixture.api(session, 'POST', '/api/runs', { lab: 'tour' })
+  const started = await fixture.api(session, 'POST', '/api/runs', { lab: 'tour' })
+  expect(started.json).toMatchObject({ name: RUN.name })
   expect((await fixture.api(session, 'POST', `/api/runs/${RUN.name}/check`)).status).toBe(200)
   await arrives({ scoreGiven: 1 })
   await fixture.api(teacher.session, 'POST', '/api/class/lms', { sendsSelfReported: true })
