@@ -1,6 +1,5 @@
 /** The check with real rules in a real network namespace. Stand-ins for the programs refuse what a kernel may lack. */
 import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { checkServices } from './doctor-services.ts'
@@ -11,9 +10,9 @@ afterEach(() => void vi.unstubAllEnvs())
 
 /** Puts a program first on the PATH that refuses rules with `word`, and accepts all others. */
 function refuse(program: string, word: string): void {
-  const folder = mkdtempSync(join(tmpdir(), 'hl-kernel-'))
+  // The check may run under the uid of a lab, which cannot enter the test runner's own TMPDIR.
+  const folder = mkdtempSync('/tmp/hl-kernel-')
   onTestFinished(() => rmSync(folder, { recursive: true }))
-  // The check may run under the uid of a lab.
   chmodSync(folder, 0o755)
   const refusal = `printf 'Error: no ${word}\\nthe rule\\n^^^\\n' >&2; exit 1`
   writeFileSync(join(folder, program), `#!/bin/sh\nif grep -q ${word}; then ${refusal}; fi\n`)
