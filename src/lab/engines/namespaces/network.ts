@@ -2,7 +2,6 @@
  * The lab's own network: one bridge in the lab's outer namespaces, with a link to every node. All cuts are made on the
  * outer side, where root on a node can neither see nor repair them.
  */
-import { randomBytes } from 'node:crypto'
 import { HalabError } from '../../../lib/errors.ts'
 import type { NodeSummary } from '../../../wire/lab.ts'
 import { AGENT_ADDRESS } from '../../blueprint/facts.ts'
@@ -18,13 +17,10 @@ export const detourOf = (node: string) => `d-${node}`.slice(0, 15)
 export const lastByteOf = (address: string): number => Number(address.split('.')[3])
 
 /**
- * A new MAC address for a node. It ends with the last byte of the node's IP address, so that a frame shows which nodes
- * it connects, even if it carries a packet of a Pod.
+ * A unique MAC address, derived from the IP address as CNI plugins do. A node keeps its MAC address over a power cut, so
+ * the ARP entries of its neighbours stay right. The last byte shows which nodes a frame connects, even if the frame
+ * carries a packet of a Pod.
  */
-const newMacOf = (address: string): string =>
-  macOf([...randomBytes(3), lastByteOf(address)].join('.'))
-
-/** A unique MAC address, derived from the IP address as CNI plugins do. */
 export function macOf(address: string): string {
   const bytes = address.split('.').map((each) => Number(each).toString(16).padStart(2, '0'))
   return ['0a', '58', ...bytes].join(':')
@@ -74,7 +70,7 @@ export async function connectNode(
   await run(
     'ip',
     ['-batch', '-'],
-    `link add ${link} type veth peer name eth0 address ${newMacOf(node.address)} netns ${pid}
+    `link add ${link} type veth peer name eth0 address ${macOf(node.address)} netns ${pid}
 link set ${link} master ${BRIDGE} up
 `,
   )
