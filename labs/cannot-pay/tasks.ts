@@ -37,8 +37,7 @@ export const tasks: readonly TaskSpec[] = [
     title: 'What failed first?',
     points: 1,
     kind: 'question',
-    answerHelp:
-      'A machine, and one word for what failed there, as in "cp-1 disk" or "lb-1 memory".',
+    answerHelp: 'What failed, and where, as in "disk of cp-1" or "memory of lb-1".',
     hints: {
       '*': [
         START,
