@@ -21,7 +21,7 @@ function lab() {
     log.pod(5000, String(n), web(`w-${n}`))
   }
   log.workload(6000)
-  log.pdb(6000, { maxUnavailable: undefined as never, ...BLOCKING })
+  log.pdb(6000, { maxUnavailable: undefined, ...BLOCKING })
   log.ready(10_000)
   log.app(10_000, 20_000, true)
   return {

@@ -115,6 +115,7 @@ test('a teacher picks a lab, and the platform gets it in its own frame', async (
   await review(picker, 'pick')
   await picker.locator('input[value=tour]').check()
   const closed = picker.waitForEvent('close')
+  // oxlint-disable-next-line typescript/no-deprecated -- Without this option, the click still waits for the next page.
   await picker.getByRole('button', { name: 'Add to the course' }).click({ noWaitAfter: true })
   await closed
   await expect(page.frameLocator('iframe').getByText('successfully saved')).toBeVisible()

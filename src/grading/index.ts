@@ -35,7 +35,7 @@ export {
 } from './answers.ts'
 export { requireObserved, unobservable } from './unobservable.ts'
 export type { Check, GraderContext, LiveQuery, Observed, ServedCertificate } from './check.ts'
-// eslint-disable-next-line @typescript-eslint/no-deprecated -- Graders of other authors still use these names.
+// oxlint-disable-next-line typescript/no-deprecated -- Graders of other authors still use these names.
 export { actsOn, blindNow, gaveUp, sighted, vacancies, whilst } from './deprecated.ts'
 export { drawFrom, shuffled } from './draw.ts'
 export { type EndedLeader, endedLeaders, lostPower } from './ended-leaders.ts'

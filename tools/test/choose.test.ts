@@ -104,7 +104,7 @@ test('the stages of earlier releases still exist, and a mistyped one is refused'
       ' ',
     )
   expect(new Set((await chooseJobs({ only })).jobs.map(({ stage }) => stage))).toEqual(
-    new Set(only),
+    new Set(only.map((name) => (name === 'eslint' ? 'lint' : name))),
   )
   await expect(chooseJobs({ only: ['unt'] })).rejects.toMatchObject({ code: 'unknown-stage' })
 })

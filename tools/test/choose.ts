@@ -41,11 +41,15 @@ export async function chooseJobs(options: ChoiceOptions): Promise<Choice> {
   return shard === undefined ? choice : { ...choice, jobs: shardOf(choice.jobs, shard) }
 }
 
+/** A name for several stages, and a name that a stage had in earlier releases. */
+const OTHER_NAMES: ReadonlyMap<string, readonly string[]> = new Map([
+  ['check', CHECK.map(({ stage }) => stage)],
+  ['eslint', ['lint']],
+])
+
 async function named(stages: readonly string[]): Promise<readonly Job[]> {
   if (stages.length === 0) return QUICK
-  const wanted = stages.flatMap((name) =>
-    name === 'check' ? CHECK.map(({ stage }) => stage) : name,
-  )
+  const wanted = stages.flatMap((name) => OTHER_NAMES.get(name) ?? name)
   // The static checks must be able to report a lab that cannot be loaded.
   const isQuick = wanted.every((name) => QUICK.some(({ stage }) => stage === name))
   const jobs = isQuick ? QUICK : await allJobs()

@@ -91,5 +91,5 @@ async function install(jobs: readonly Job[], signal: AbortSignal): Promise<void>
     await prepare(work)
   }
   // The build also writes the types of the lessons, which the type checkers read.
-  if (needsLabs || has('eslint', 'astro', 'tsc')) await ensureSite(work)
+  if (needsLabs || has('lint', 'astro', 'tsc')) await ensureSite(work)
 }

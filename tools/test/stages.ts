@@ -32,12 +32,12 @@ function inContainers(stage: string, minutes: number, ...argv: string[]): Job {
   return { stage, name: stage, argv: ['node', ...argv], runner: 'vitest', minutes }
 }
 
-/** The longest comes first, so that the others run beside it. */
+/** The longest come first, so that the others run beside them. */
 export const CHECK: readonly Job[] = [
-  { ...tool('eslint', 'eslint', '.'), minutes: 3 },
   tool('astro', 'astro', 'check', '--tsconfig', 'src/site/tsconfig.json', '--noSync'),
   tool('tsc', 'tsc'),
   tool('tsc-e2e', 'tsc', '--project', 'e2e'),
+  tool('lint', 'oxlint'),
   tool('prettier', 'prettier', '--check', '--cache', '--log-level=warn', '.'),
   tool('imports', 'depcruise', 'src', 'labs', 'graders', 'bench', 'e2e', 'tools'),
   tool('knip', 'knip'),

@@ -41,7 +41,7 @@ const PREDICTION = object({
   task: z.string().optional(),
 }).refine(({ options, answer }) => answer === undefined || options.includes(answer), {
   path: ['answer'],
-  message: 'is not one of the options',
+  error: 'is not one of the options',
 })
 
 const predict = component(PREDICTION, ({ id, question, options, answer, task }, children) => {

@@ -21,7 +21,7 @@ function copyBySelection(text: string): boolean {
   field.style.cssText = 'position:fixed;inset:0 auto auto 0;opacity:0'
   document.body.append(field)
   field.select()
-  // eslint-disable-next-line @typescript-eslint/no-deprecated
+  // oxlint-disable-next-line typescript/no-deprecated
   const isCopied = document.execCommand('copy')
   field.remove()
   if (focused instanceof HTMLElement) focused.focus({ preventScroll: true })

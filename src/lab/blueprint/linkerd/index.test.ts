@@ -76,7 +76,7 @@ test('with HA: three replicas on three nodes, at most one unavailable, and webho
 
 test('the injector is called for every new Pod and Service except those of the system and Linkerd', () => {
   const [configuration] = ofKind('MutatingWebhookConfiguration', objects(true))
-  const [webhook] = configuration?.['webhooks'] as object[]
+  const [webhook] = configuration!['webhooks'] as object[]
   expect(webhook).toMatchObject({
     rules: [{ operations: ['CREATE'], resources: ['pods', 'services'] }],
     namespaceSelector: {

@@ -49,7 +49,7 @@ test('objects rendered by the CLI are used, with values that the injector of the
   expect(objects?.map(({ kind }) => kind)).toEqual([
     ...['CustomResourceDefinition', 'ConfigMap', 'Deployment'],
   ])
-  const { values } = objects?.[1]?.['data'] as { values: string }
+  const { values } = objects![1]!['data'] as { values: string }
   expect(JSON.parse(values)).toMatchObject({
     highAvailability: true,
     linkerdVersion: 'edge-26.9.1',
