@@ -64,7 +64,7 @@ export function testResult(context: GraderContext): Verdict {
         yes: () =>
           unaudited(history, test) ??
           pass(
-            `${worker} was cut off, and the service returned after ${seconds(from - began.ms)} s. No order was booked twice.`,
+            `${worker} was cut off, and the service returned after ${seconds(from - began.ms)} s. It also survived the power cut that followed, and no order was booked twice.`,
             evidence,
           ),
       }),

@@ -37,7 +37,7 @@ export const tasks: readonly TaskSpec[] = [
     title: 'What failed first?',
     points: 1,
     kind: 'question',
-    answerHelp: 'What failed, and where, as in "disk of cp-1" or "memory of lb-1".',
+    answerHelp: 'What failed, and where, as in "disk of cp-1" or "certificate of the shop".',
     hints: {
       '*': [
         START,
@@ -48,7 +48,7 @@ export const tasks: readonly TaskSpec[] = [
   },
   {
     id: 'no-harm',
-    title: 'Do no harm on the way out',
+    title: 'End the outage without new damage',
     points: 2,
     kind: 'do',
     hints: {
