@@ -16,7 +16,7 @@ import {
   pass,
   seconds,
 } from '../../src/grading/index.ts'
-import { firstMet, notMet } from '../nothing-saves/outage.ts'
+import { firstMet, notMet } from '../needs-met.ts'
 
 export function served(context: GraderContext): Verdict {
   const { history } = context

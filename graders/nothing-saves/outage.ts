@@ -1,23 +1,15 @@
 /** Judges the way out of the outage: everything works again, and the cluster still enforces its rule. */
 import { needs, needsAndRule } from '../../labs/nothing-saves/health.ts'
-import { type Need, STABLE_MS, allStable, unmet } from '../../labs/needs.ts'
+import { STABLE_MS } from '../../labs/needs.ts'
 import {
   type GraderContext,
-  type Interval,
   type Verdict,
   fail,
   pass,
   seconds,
   writesUp,
 } from '../../src/grading/index.ts'
-
-/** The first period since the failure in which all of these needs were met; null if there was none. */
-export function firstMet({ history, now }: GraderContext, all: readonly Need[]): Interval | null {
-  const from = history.faults().find(({ by }) => by === 'schedule')?.ms
-  if (from === undefined) return null
-  const found = allStable(history, all, { from, to: now() })
-  return found.seen === 'yes' ? found.value : null
-}
+import { firstMet, notMet } from '../needs-met.ts'
 
 export function outageEnded(context: GraderContext): Verdict {
   const { history } = context
@@ -46,14 +38,4 @@ export function nothingSwitchedOff(context: GraderContext): Verdict {
     'not-refused',
     'Before the outage, the cluster refused a Pod whose image has no tag or the tag latest. Now it accepts such a Pod in the namespace shop or default. Bring the rule back.',
   )
-}
-
-/** Names only the first symptom, because the later ones would lead to the cause. */
-export function notMet({ history, now }: GraderContext, all: readonly Need[]): Verdict {
-  const isEarly = now() - (history.readyMs ?? 0) < STABLE_MS
-  const [first] = isEarly ? all : unmet(all, now())
-  const goal = `Everything must work for ${STABLE_MS / 1000} s without a break.`
-  return first
-    ? fail(first.code, `At the moment, ${first.symptom}. ${goal}`)
-    : fail('not-stable-yet', goal)
 }

@@ -1,7 +1,7 @@
 /** Starts the countdown of the tolerations, and repeats the trigger after each `lab start`. */
 import { type Director, type StartReply, listed } from '../../src/grading/index.ts'
 import { unmet } from '../needs.ts'
-import { kubectl } from '../shrinking-shop/kubectl.ts'
+import { kubectl } from '../kubectl.ts'
 import { needs } from './health.ts'
 import { HANDOVER_MS } from './limits.ts'
 import { NOT_COUNTED } from './scene.ts'

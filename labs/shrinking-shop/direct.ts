@@ -4,7 +4,8 @@
  */
 import type { Director, StartReply } from '../../src/grading/index.ts'
 import { type PodList, podsPath, shopRepaired } from './health.ts'
-import { create, kubectl, readNode } from './kubectl.ts'
+import { create, kubectl } from '../kubectl.ts'
+import { readNode } from './read-node.ts'
 import { AFTERMATH_MS, HANDLED_LIMIT_MS, LARGE_SHARE, TEAM_REPLICAS } from './limits.ts'
 import { shareOf } from './memory.ts'
 import { CLASSES, URGENT, namespaceObject, teamDeployment } from './objects.ts'

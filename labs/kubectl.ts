@@ -1,6 +1,5 @@
-/** kubectl for the set-up and the director. It runs on cp-1, so that the learner's kubeconfig has no effect on it. */
-import type { SetupContext } from '../../src/grading/index.ts'
-import { NODE_PATH, type NodeMemory } from './memory.ts'
+/** kubectl for set-ups and directors. It runs on cp-1, so that the learner's kubeconfig has no effect on it. */
+import type { SetupContext } from '../src/grading/index.ts'
 
 type Lab = Pick<SetupContext, 'exec'>
 
@@ -20,8 +19,4 @@ export async function create(lab: Lab, items: readonly object[]): Promise<void> 
   await lab.exec('cp-1', [...KUBECTL, 'create', '--save-config', '--validate=false', '-f', '-'], {
     input,
   })
-}
-
-export async function readNode(lab: Lab): Promise<NodeMemory> {
-  return JSON.parse(await kubectl(lab, 'get', '--raw', NODE_PATH)) as NodeMemory
 }
