@@ -60,7 +60,7 @@ export function testPassed(context: GraderContext): Verdict {
     no: () =>
       fail(
         'no-spare',
-        `The cluster survived a second bad link. Then ${String(member.values.what)}, and ${late}. ${retry}`,
+        `The cluster survived a second bad link. Then ${String(member.values.what)}, and ${late}. The two other members must be able to form a quorum. The lab powers the member on again. ${retry}`,
         evidence,
       ),
   })

@@ -39,7 +39,9 @@ function reply({ history, now, passed }: Director): StartReply {
   const missing = lacks(history, now())
   if (missing.length > 0) {
     const need = `the test needs a control plane that has been complete for ${STABLE_MS / 1000} s`
-    return { refuse: `${need}, but ${listed(missing)}` }
+    return {
+      refuse: `${need}, but ${listed(missing)}. After a change or a test, this can take a minute`,
+    }
   }
   return {
     accept: `The test begins, and the bad link stays bad. First a second link fails, and then a member loses power. Each time, all writes must succeed again for ${STABLE_MS / 1000} s within ${STEP_MS / 1000} s. Change nothing until lab check shows the result.`,
