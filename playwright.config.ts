@@ -29,7 +29,7 @@ export const settings = defineConfig({
   },
 })
 
-/** Tests with this tag repeat a test of `npm test` for every other lesson, or for another width. */
+/** Tests with this tag are too slow for `npm test`. Most repeat one of its tests for another page or width. */
 const ALL_PAGES = /@all-pages/
 
 export default defineConfig(settings, {

@@ -123,27 +123,31 @@ const SCREENS = [
   { width: 390, height: 844, colorScheme: 'dark' },
 ] as const
 
+/** The maps that `npm test` looks at. They have the most kinds of parts. */
+const SAMPLE = ['Knative, with webhooks and budgets', 'degraded nodes', 'a lone member']
+
 for (const [name, { says, ...lab }] of Object.entries(LABS)) {
-  test(`the map of ${name} fits its space and is accessible`, async ({
-    page,
-    halab,
-    complaints,
-  }) => {
-    for (const { colorScheme, ...screen } of SCREENS) {
-      await page.emulateMedia({ colorScheme })
-      await page.setViewportSize(screen)
-      await openFakeLab(page, await halab.link('/start/welcome/'), lab)
-      if (screen.width < 900) await page.getByRole('button', { name: 'Lab', exact: true }).click()
-      const map = page.locator('lab-map')
-      for (const words of says) await expect(map).toContainText(words)
-      const wide = await map.evaluate((each) => each.scrollWidth - each.clientWidth)
-      expect(wide, 'wider than its place').toBe(0)
-      expect(await overlapping(map)).toEqual([])
-      await expectAccessible(page)
-    }
-    // Ignore the errors that the browser has logged for requests that only a real lab answers.
-    complaints.splice(0)
-  })
+  const tag = SAMPLE.includes(name) ? [] : '@all-pages'
+  test(
+    `the map of ${name} fits its space and is accessible`,
+    { tag },
+    async ({ page, halab, complaints }) => {
+      for (const { colorScheme, ...screen } of SCREENS) {
+        await page.emulateMedia({ colorScheme })
+        await page.setViewportSize(screen)
+        await openFakeLab(page, await halab.link('/start/welcome/'), lab)
+        if (screen.width < 900) await page.getByRole('button', { name: 'Lab', exact: true }).click()
+        const map = page.locator('lab-map')
+        for (const words of says) await expect(map).toContainText(words)
+        const wide = await map.evaluate((each) => each.scrollWidth - each.clientWidth)
+        expect(wide, 'wider than its place').toBe(0)
+        expect(await overlapping(map)).toEqual([])
+        await expectAccessible(page)
+      }
+      // Ignore the errors that the browser has logged for requests that only a real lab answers.
+      complaints.splice(0)
+    },
+  )
 }
 
 test('nine leases share one row, which expands and says that their holder is gone', async ({

@@ -290,26 +290,28 @@ test('the certificate shows partial, then full progress, and prints in light col
   expect(pdf).toMatch(/\/MediaBox\s*\[0 0 84[12]\.?\d* 59[45]\.?\d*\]/)
 })
 
-test('the progress and certificate pages are accessible in both themes, wide and narrow', async ({
-  page,
-}) => {
-  await importFile(page, LEARNER)
-  await expect(said(page)).toContainText('Imported everything')
-  for (const path of ['/progress/', '/certificate/'])
-    for (const width of [1440, 390])
-      for (const colorScheme of ['light', 'dark'] as const) {
-        await page.setViewportSize({ width, height: 900 })
-        await page.emulateMedia({ colorScheme })
-        await go(page, path)
-        await expect(page.locator('[data-tally=labs], .certificate-deed')).toContainText('1 of')
-        await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme)
-        const overflow = await page.evaluate(
-          () => document.documentElement.scrollWidth - document.documentElement.clientWidth,
-        )
-        expect(overflow).toBe(0)
-        await expectAccessible(page)
-      }
-})
+test(
+  'the progress and certificate pages are accessible in both themes, wide and narrow',
+  { tag: '@all-pages' },
+  async ({ page }) => {
+    await importFile(page, LEARNER)
+    await expect(said(page)).toContainText('Imported everything')
+    for (const path of ['/progress/', '/certificate/'])
+      for (const width of [1440, 390])
+        for (const colorScheme of ['light', 'dark'] as const) {
+          await page.setViewportSize({ width, height: 900 })
+          await page.emulateMedia({ colorScheme })
+          await go(page, path)
+          await expect(page.locator('[data-tally=labs], .certificate-deed')).toContainText('1 of')
+          await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme)
+          const overflow = await page.evaluate(
+            () => document.documentElement.scrollWidth - document.documentElement.clientWidth,
+          )
+          expect(overflow).toBe(0)
+          await expectAccessible(page)
+        }
+  },
+)
 
 test('without a session, the progress and certificate pages say which link to open', async ({
   page,

@@ -32,22 +32,26 @@ function inContainers(stage: string, minutes: number, ...argv: string[]): Job {
   return { stage, name: stage, argv: ['node', ...argv], runner: 'vitest', minutes }
 }
 
+/** TypeScript 7 is several times faster. Astro and the other tools still need the API of version 6. */
+const TSC = 'node_modules/typescript-7/bin/tsc'
+
 /** The longest come first, so that the others run beside them. */
 export const CHECK: readonly Job[] = [
   tool('astro', 'astro', 'check', '--tsconfig', 'src/site/tsconfig.json', '--noSync'),
-  tool('tsc', 'tsc'),
-  tool('tsc-e2e', 'tsc', '--project', 'e2e'),
-  tool('lint', 'oxlint'),
   tool('prettier', 'prettier', '--check', '--cache', '--log-level=warn', '.'),
+  tool('lint', 'oxlint'),
+  tool('tsc', TSC),
+  tool('tsc-e2e', TSC, '--project', 'e2e'),
   tool('imports', 'depcruise', 'src', 'labs', 'graders', 'bench', 'e2e', 'tools'),
   tool('knip', 'knip'),
   tool('shellcheck', 'tools/test/shellcheck.sh'),
 ]
 
 export const QUICK: readonly Job[] = [
+  // The replay keeps only one core busy, so the checks run beside it.
+  { ...vitest('replay', 1), needsLabs: false, shares: true },
   ...CHECK,
   { ...vitest('unit', 2), needsLabs: false },
-  { ...vitest('replay', 1), needsLabs: false },
   vitest('integration', 1.5),
   playwright('browser', 5),
   playwright('live', 1),
