@@ -6,6 +6,8 @@ import { daemonSetOf, install, kubectl, releaseOf } from './release.ts'
 import { AGENTS, CONTROL_PLANES, WORKERS, culpritOf } from './scene.ts'
 
 const ADMIN_CONF = '/etc/kubernetes/admin.conf'
+/** The Pods are replaced node by node, which can take more than a minute on a busy machine. */
+const ROLLOUT_MS = 180_000
 
 /** A lab's administrator is in `system:masters`, which Priority and Fairness exempts. That of kubeadm is not. */
 const RENEW = `cd "$(mktemp -d)"
@@ -37,7 +39,9 @@ async function installAgents(lab: SetupContext): Promise<void> {
     AGENTS.map((agent) => daemonSetOf(agent, agent.current)),
   )
   const { namespace, name } = culpritOf(lab.seed)
-  await kubectl(lab, `-n ${namespace} rollout status daemonset/${name} --timeout=50s`)
+  const status = `-n ${namespace} rollout status daemonset/${name} --watch=false`
+  const isRolledOut = async () => (await kubectl(lab, status)).includes('successfully rolled out')
+  await lab.until('the new version of the agents', isRolledOut, ROLLOUT_MS)
   for (const agent of AGENTS) {
     const script = `cd; mkdir -p manifests; cat >manifests/${agent.name}.yaml`
     const input = releaseOf(lab.seed, agent, agent.current)
