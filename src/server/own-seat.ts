@@ -5,6 +5,7 @@
 import type { ProgramSource } from '../install/toolchain/index.ts'
 import type { AgentClient } from '../wire/agent-client.ts'
 import type { JoinInfo, JoinRequest, Joined, SeatReport, SeatState } from '../wire/class-api.ts'
+import type { ClassPreview } from '../wire/joining-api.ts'
 import type { PersonSummary } from '../wire/person.ts'
 
 export interface OwnSeat {
@@ -14,6 +15,7 @@ export interface OwnSeat {
   readonly state: SeatState | null
   readonly programs: ProgramSource
   info(): Promise<JoinInfo>
+  preview(code: string): Promise<ClassPreview>
   join(request: JoinRequest): Promise<Joined>
   comeBack(code: string): Promise<Joined>
   /** Passes a change on to the class. While the class is offline, the change waits, and `state` already has it. */

@@ -7,6 +7,7 @@ import { WebSocket, WebSocketServer } from 'ws'
 import { errorBody, HalabError } from '../lib/errors.ts'
 import { agentSocketUrl, type AgentClient } from '../wire/agent-client.ts'
 import { TERMINAL_CLOSE, TERMINAL_PROTOCOL, type TerminalRole } from '../wire/terminal.ts'
+import { chooseClass } from './class/choose.ts'
 import type { Feeds } from './class/feeds.ts'
 import { renamedEvent } from './class/own-machines.ts'
 import type { ServerContext } from './context.ts'
@@ -31,6 +32,7 @@ interface TerminalDoor extends Omit<EventsDoor, 'kind'> {
 interface ClassDoor {
   readonly kind: 'class'
   readonly feed: keyof Feeds
+  readonly classId?: string
 }
 /** A spare connection of a learner's own machine. */
 interface SpareDoor {
@@ -64,9 +66,9 @@ const DOORS: readonly {
   },
   {
     path: '/ws/class',
-    pattern: /^\/ws\/class$/,
+    pattern: /^\/ws\/class(?:\?class=([A-Za-z0-9][A-Za-z0-9_-]{0,62}))?$/,
     access: 'staff',
-    door: () => ({ kind: 'class', feed: 'staff' }),
+    door: (classId) => ({ kind: 'class', feed: 'staff', ...(classId && { classId }) }),
   },
   {
     path: '/ws/seat',
@@ -122,7 +124,7 @@ export function createUpgrade(context: ServerContext) {
         const owner = { session: session.id, person: person.id, labOwner, kind: door.kind }
         if (door.kind === 'class') {
           context.sockets.add(page, owner)
-          context.feeds[door.feed](page, visitor)
+          context.feeds[door.feed](page, visitor, door.classId)
         } else if (door.kind === 'own-lab') {
           context.sockets.add(page, owner)
           context.ownMachines.offer(person.id, page)
@@ -161,6 +163,7 @@ async function admit(context: ServerContext, request: IncomingMessage): Promise<
   const visitor = await context.visitors.admit(request, access, run)
   if (!visitor) throw noSession()
   const { session, person } = visitor
+  if (door.kind === 'class' && door.classId) chooseClass(context.classes, person, door.classId)
   context.sockets.checkRoom({ session: session.id, person: person.id })
   const role = door.kind === 'terminal' ? redeem(context, request, door, session.id) : 'learner'
   return { door, visitor, role }

@@ -21,10 +21,10 @@
  *   WS     /ws/seat/lab                     a spare connection of the learner's own machine, opened while somebody may
  *                                           watch. The server sends the name of the lab, and then HTTP to its agent
  *
- *   instructors, helpers and the owner. `/api/class` is the class of the person who asks. For the owner, it is the class
- *   that was opened last, or the one of the query `?class=ID`.
+ *   instructors, helpers and the owner. `/api/class` is the class of the person who asks. The owner names it in the query
+ *   `?class=`, by id, code or title, and has to if several are open. Staff who name another class than theirs are refused.
  *   GET    /api/class                       ClassState
- *   WS     /ws/class                        ClassState as text frames, whenever it changes
+ *   WS     /ws/class                        ClassState as text frames, whenever it changes; also with `?class=ID`
  *   POST   /api/class/seats/N/help    {claim: boolean}    takes a request for help, or gives it back
  *   POST   /api/class/seats/N/helped  {}                  the flag is lowered
  *   POST   /api/class/seats/N/watch   {}                  asks the learner; after consent `SeatTile.run` can be opened
@@ -49,7 +49,9 @@
  *   POST   /api/class/forget    {}                204; deletes all data of the class. The owner has to name it: `?class=ID`
  */
 import type { ErrorBody } from '../lib/errors.ts'
+import type { ClassDay, DailyHours, DaysChange } from './days-api.ts'
 import type { FaultName, FaultOptions } from './faults.ts'
+import type { HeldSeat } from './joining-api.ts'
 import type { SendingSummary } from './outbox-api.ts'
 import type { PersonSummary, Role } from './person.ts'
 import type { ProgressFile } from './server-api.ts'
@@ -57,8 +59,10 @@ import type { ProgressFile } from './server-api.ts'
 export interface JoinInfo {
   /** Whether a class is open and has not been locked. */
   readonly open: boolean
-  /** What a learner is asked for, besides the code: only a name, or an identifier that is in the roster. */
+  /** `identifier` if all those classes have a roster. `joining-api.ts` has the answer for one class. */
   readonly asks: 'name' | 'identifier'
+  /** The seats of this browser; absent if it has none. */
+  readonly seats?: readonly HeldSeat[]
 }
 
 export interface JoinRequest {
@@ -76,12 +80,14 @@ export interface Joined {
   readonly person: PersonSummary
   /** Opens the same seat on another device. It is shown once, and stored only as a digest. Null for staff. */
   readonly returnCode: string | null
+  /** Title of the class. */
+  readonly title?: string
   /** The lesson that the class is on; null if there is none yet. */
   readonly lesson: string | null
 }
 
 /** A time in which the class may be used. */
-export interface ClassTime {
+export interface ClassTime extends ClassDay {
   /** ISO time; null if the class has no end yet. */
   readonly endsAt: string | null
   /** When the class was closed. Its labs are paused since then. */
@@ -100,6 +106,8 @@ export interface SeatState extends ClassTime {
   /** The place in the queue for help, from 1 on; null without a flag. */
   readonly place: number | null
   readonly watchers: readonly Watcher[]
+  /** The place in the queue for labs, if the server has paused the learner's lab and has no room for it yet. */
+  readonly labPlace?: number
 }
 
 export interface ClassMessage {
@@ -187,6 +195,7 @@ export interface ClassState extends ClassTime {
   readonly forgetAt: string | null
   /** Set for a course of a learning platform. People come in from there, so `code` does not work. */
   readonly isLms?: true
+  readonly hours?: DailyHours
   /** How many learners may join. */
   readonly seatLimit: number
   /** If set, only people who have joined before can come in. */
@@ -213,6 +222,7 @@ export interface ClassListing extends ClassTime {
   readonly openedAt: string
   readonly forgetAt: string | null
   readonly isLms?: true
+  readonly code?: string
   readonly learners: number
 }
 
@@ -228,6 +238,8 @@ export interface ClassLabs {
 export interface OpenRequest {
   readonly title: string
   readonly endsAt?: string
+  /** Needs `endsAt`. */
+  readonly hours?: DailyHours
   readonly seats?: number
   readonly lessons?: readonly string[]
   /** Date or time on which the class's data is deleted. Default: 14 days after its end. */
@@ -243,7 +255,7 @@ export interface OpenedClass extends ClassState {
 }
 
 /** Only the given fields change. */
-export interface ClassChange {
+export interface ClassChange extends DaysChange {
   readonly title?: string
   readonly endsAt?: string | null
   readonly seats?: number
@@ -330,7 +342,7 @@ export interface RosterPreview {
 /** A class with everything that belongs to it, to move it to another machine. */
 export interface ClassFile {
   readonly format: 'halab-class'
-  readonly version: 1 | 2
+  readonly version: 1 | 2 | 3
   readonly exportedAt: string
   readonly class: {
     readonly id: string
@@ -343,7 +355,7 @@ export interface ClassFile {
     readonly seatLimit: number
     readonly lesson: string | null
     readonly lessons: readonly string[]
-  }
+  } & DaysChange
   readonly people: readonly ClassFilePerson[]
   readonly roster: readonly RosterPerson[]
 }

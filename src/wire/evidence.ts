@@ -52,7 +52,7 @@ export interface LabObservation {
 }
 /**
  * Why a lab was paused automatically. `idle`: it had not been used for a while. `pool`: it waits for its next user.
- * `class`: the learner's class is over.
+ * `class`: the learner's class is over or paused, or another class needs the room.
  */
 export type PausedBy = 'idle' | 'pool' | 'class'
 export type LabState = 'booting' | 'usable' | 'ready' | 'paused' | 'resetting' | 'ended' | 'failed'

@@ -52,7 +52,7 @@ export interface LabPauser {
 
 const WHY = {
   idle: ' automatically because nobody was using it',
-  class: ' because the class has ended',
+  class: ' by the server of the class',
   pool: '',
   request: '',
 } as const
@@ -92,7 +92,7 @@ export function createPauser(lab: PausableLab): LabPauser {
       {
         hint:
           paused?.by === 'class'
-            ? 'an instructor can give more time, on the page of the class'
+            ? 'it continues when the class does, and the server has room'
             : `continue it with \`halab resume ${lab.name}\``,
       },
     )

@@ -87,6 +87,6 @@ test('a lab that was paused at the end of a class says so', async () => {
   await agent.post('/v1/pause', { by: 'class' })
   expect(await summary()).toMatchObject({ state: 'paused', paused: { by: 'class' } })
   const { stderr } = await halab.run(['check', LAB])
-  expect(stderr).toContain('because the class has ended')
+  expect(stderr).toContain('by the server of the class')
   await expect(agent.post('/v1/pause', { by: 'somebody' })).rejects.toThrow('by: ')
 })

@@ -17,7 +17,8 @@ test('a learner’s own machine that reports in a loop changes the times of the 
     now += 1_000
     activity.report('ann', report('a', 'pass'))
   }
-  expect(activity.timesMs('tour', 'a')).toEqual([1_000])
+  expect(activity.timesMs('tour', 'a', (id) => id === 'ann')).toEqual([1_000])
+  expect(activity.timesMs('tour', 'a', (id) => id !== 'ann')).toEqual([])
   // Nothing is kept of tasks that are not reported any more.
   for (let n = 0; n < 5; n += 1) activity.report('ann', report(`b${n}`, 'fail'))
   expect([...activity.of('ann').tries.keys()]).toEqual(['b4'])

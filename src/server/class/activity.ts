@@ -27,8 +27,8 @@ export interface Activity {
   results(person: string, results: Results): void
   /** The person's own machine has reported. What they did on this server before that is over. */
   report(person: string, report: SeatReport): void
-  /** How long the learners who passed this task took for it, the first time. */
-  timesMs(lab: string, task: string): readonly number[]
+  /** How long the learners who passed this task took for it, the first time. `counts` says whose times are wanted. */
+  timesMs(lab: string, task: string, counts: (person: string) => boolean): readonly number[]
   forget(person: string): void
 }
 
@@ -53,8 +53,8 @@ interface Known extends Doing {
   readonly tries: Map<string, number>
   /** For each task, its reason code and the number of attempts when it first had this code. */
   readonly reasons: Map<string, { readonly code: string | null; readonly attempts: number }>
-  /** The tasks whose time is known. */
-  readonly timed: Set<string>
+  /** How long each task took, in ms. */
+  readonly timed: Map<string, number>
   startedAtMs: number
   graded: Graded | null
   /** `activeAt` of the last report. */
@@ -63,7 +63,6 @@ interface Known extends Doing {
 
 export function createActivity(now: () => number = Date.now): Activity {
   const people = new Map<string, Known>()
-  const times = new Map<string, number[]>()
   const of = (person: string): Known => {
     const known = people.get(person)
     if (known) return known
@@ -74,7 +73,7 @@ export function createActivity(now: () => number = Date.now): Activity {
       results: null,
       tries: new Map(),
       reasons: new Map(),
-      timed: new Set(),
+      timed: new Map(),
       startedAtMs: now(),
       graded: null,
       reportedActive: null,
@@ -99,8 +98,7 @@ export function createActivity(now: () => number = Date.now): Activity {
         // A learner's own machine could report the same task, or new ones, again and again.
         if (!known.timed.has(key) && known.timed.size < CLASS_LIMITS.timedTasks) {
           const tookMs = now() - (known.passedAtMs ?? known.startedAtMs)
-          times.set(key, [...(times.get(key) ?? []), tookMs])
-          known.timed.add(key)
+          known.timed.set(key, tookMs)
         }
         known.passedAtMs = now()
       }
@@ -137,7 +135,10 @@ export function createActivity(now: () => number = Date.now): Activity {
       if (activeAt !== known.reportedActive) known.activeAtMs = now()
       known.reportedActive = activeAt
     },
-    timesMs: (lab, task) => times.get(`${lab}/${task}`) ?? [],
+    timesMs(lab, task, counts) {
+      const key = `${lab}/${task}`
+      return [...people].flatMap(([id, { timed }]) => (counts(id) ? (timed.get(key) ?? []) : []))
+    },
     forget: (person) => void people.delete(person),
   }
 }

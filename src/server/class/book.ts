@@ -16,11 +16,9 @@ export interface ClassBook {
   /** All classes whose data has not been deleted, newest first. */
   list(): readonly ClassRecord[]
   find(classId: string): ClassRecord | undefined
-  /** The open class that learners join with a code. There is at most one. */
-  openClass(): ClassRecord | undefined
-  /** That class, and the open classes of learning platforms. */
+  /** The classes that have not been closed, also those of learning platforms. */
   openClasses(): readonly ClassRecord[]
-  /** The class to which the person belongs. For the owner, it is the one that is open, or was opened last. */
+  /** The class to which the person belongs. For the owner, the newest open one; `chooseClass` decides for a request. */
   classFor(person: Person): ClassRecord | undefined
   save(record: ClassRecord): void
   /** Learners, helpers and instructors. */
@@ -88,9 +86,6 @@ export function createClassBook(store: Store, warn: (error: unknown) => void): C
       load()
       return classes.get(classId)
     },
-    openClass() {
-      return this.openClasses().find(({ isLms }) => !isLms)
-    },
     openClasses() {
       load()
       return newestFirst().filter(({ closedAt }) => closedAt === null)
@@ -100,7 +95,9 @@ export function createClassBook(store: Store, warn: (error: unknown) => void): C
       if (classId !== null) return classes.get(classId)
       // An older class is open again if somebody gave it more time.
       // A platform opens classes by itself, so a command that names none must not suddenly mean one of those.
-      return this.openClass() ?? newestFirst().find(({ isLms }) => !isLms) ?? newestFirst()[0]
+      return (
+        [...this.openClasses(), ...newestFirst()].find(({ isLms }) => !isLms) ?? newestFirst()[0]
+      )
     },
     save(record) {
       load()

@@ -6,6 +6,8 @@ import type { Person } from '../people/person.ts'
 import type { ClassBook } from './book.ts'
 import { newCode } from './codes.ts'
 import type { Consents } from './consents.ts'
+import { endAfter } from './days/end.ts'
+import { dayOfMember, ownEvening } from './days/index.ts'
 import { CLASS_LIMITS } from './limits.ts'
 import type { ClassRecord, Member } from './records.ts'
 import { endOf } from './state.ts'
@@ -13,9 +15,9 @@ import { endOf } from './state.ts'
 const DAY_MS = 86_400_000
 
 export interface Classroom {
-  /** Opens a class. Throws `class-open` while another one is open. */
+  /** Opens a class, also beside others. Throws `bad-days`. */
   open(request: OpenRequest): ClassRecord
-  /** Throws `class-open` if the change would open a closed class again while another one is open. */
+  /** Throws `bad-days`, or `class-closed` for a pause of a closed class. */
   change(record: ClassRecord, change: ClassChange, by: Person): void
   close(record: ClassRecord, by: Person): void
   /** Gives one learner more time than the others. */
@@ -43,18 +45,8 @@ export function createClassroom(book: ClassBook, consents: Consents, now: () => 
   const inMinutes = (minutes: number, from = now().getTime()) =>
     new Date(from + minutes * 60_000).toISOString()
 
-  /** Only one class can be open, because learners join with nothing but a code. */
-  const refuseSecond = () => {
-    const running = book.openClass()
-    if (!running) return
-    throw new HalabError('class-open', `The class “${running.title}” is still open`, {
-      hint: 'Close it first: on the class page, or with `halab class close`.',
-    })
-  }
-
   return {
-    open({ title, endsAt, seats, lessons = [], forgetAt }) {
-      refuseSecond()
+    open({ title, endsAt, seats, lessons = [], forgetAt, hours }) {
       const end = endsAt ?? null
       const record: ClassRecord = {
         id: randomUUID(),
@@ -69,7 +61,9 @@ export function createClassroom(book: ClassBook, consents: Consents, now: () => 
         lesson: lessons[0] ?? null,
         lessons,
         message: null,
+        ...(hours && { hours }),
       }
+      endAfter(record, {}, now().getTime())
       book.save(record)
       return record
     },
@@ -80,18 +74,20 @@ export function createClassroom(book: ClassBook, consents: Consents, now: () => 
       // The day of deletion moves with the end, unless the instructor has chosen it.
       const follows =
         !record.isLms && record.forgetAt === daysAfter(record.endsAt ?? record.openedAt)
-      const forgetAt = follows && fields.endsAt ? daysAfter(fields.endsAt) : record.forgetAt
+      const endsAt = endAfter(record, change, now().getTime())
+      const forgetAt = follows && endsAt ? daysAfter(endsAt) : record.forgetAt
       // More time opens a closed class again.
       const isReopened = fields.endsAt !== undefined && record.closedAt !== null
-      if (isReopened && !record.isLms) refuseSecond()
-      // Without an end, a class is closed a day after it was opened. That day may be over.
-      const inADay = record.isLms ? null : inMinutes(CLASS_LIMITS.openHours * 60)
+      // A pause is for everybody, also for those who had got more time for today.
+      for (const member of fields.pausedUntil ? book.members(record.id) : [])
+        if (ownEvening(record, member)) book.saveMember({ ...member, endsAt: null })
       book.save({
         ...record,
         forgetAt,
         ...fields,
+        endsAt,
         ...(seats !== undefined && { seatLimit: seats }),
-        ...(isReopened && { closedAt: null, endsAt: fields.endsAt ?? inADay }),
+        ...(isReopened && { closedAt: null }),
       })
       log(record.id, by, `changed ${Object.keys(change).join(', ')}`)
     },
@@ -100,12 +96,14 @@ export function createClassroom(book: ClassBook, consents: Consents, now: () => 
       // This ends the class for everybody. Time that is given to a learner after this opens only their labs again.
       for (const member of book.members(record.id))
         if (member.endsAt !== null) book.saveMember({ ...member, endsAt: null })
-      book.save({ ...record, closedAt: at() })
+      book.save({ ...record, closedAt: at(), pausedUntil: null })
       log(record.id, by, 'closed the class')
     },
     extend(member, minutes, by) {
       const record = book.find(member.classId)
-      const end = record && endOf(record, member)
+      const day = record ? dayOfMember(record, member, now().getTime()) : {}
+      // In a class over several days, the time is for today.
+      const end = day.continuesAt ? null : (day.pausesAt ?? (record && endOf(record, member)))
       const from = Math.max(end ? Date.parse(end) : 0, now().getTime())
       book.saveMember({ ...member, endsAt: inMinutes(minutes, from) })
       log(member.classId, by, `gave ${minutes} more minutes`, member.name)

@@ -4,8 +4,8 @@ import type { Visitor } from '../people/visitors.ts'
 import { CLASS_LIMITS } from './limits.ts'
 
 export interface Feeds extends Disposable {
-  /** Takes a socket of `/ws/class`. */
-  staff(page: WebSocket, visitor: Visitor): void
+  /** Takes a socket of `/ws/class`. `classId` is the class that its address names. */
+  staff(page: WebSocket, visitor: Visitor, classId?: string): void
   /** Takes a socket of `/ws/seat`. */
   seat(page: WebSocket, visitor: Visitor): void
   /**
@@ -16,11 +16,12 @@ export interface Feeds extends Disposable {
 }
 
 /** Returns the state for a person as JSON; null if there is none, e.g. because the class was deleted. */
-type StateFor = (visitor: Visitor) => string | null
+type StateFor = (visitor: Visitor, classId?: string) => string | null
 
 interface Feed {
   readonly kind: 'staff' | 'seat'
   readonly visitor: Visitor
+  readonly classId: string | undefined
   sent: string | null
 }
 
@@ -34,11 +35,11 @@ export function createFeeds(stateFor: Readonly<Record<Feed['kind'], StateFor>>):
   }
   const pushAll = () => {
     pushedAtMs = performance.now()
-    /** Pages of the same person get the same state, which is computed once. */
+    /** Pages of the same person and class get the same state, which is computed once. */
     const states = new Map<string, string | null>()
-    const read = ({ kind, visitor }: Feed) => {
-      const key = `${kind} ${visitor.person.id}`
-      const state = states.get(key) ?? stateFor[kind](visitor)
+    const read = ({ kind, visitor, classId }: Feed) => {
+      const key = `${kind} ${visitor.person.id} ${classId}`
+      const state = states.get(key) ?? stateFor[kind](visitor, classId)
       states.set(key, state)
       return state
     }
@@ -50,12 +51,12 @@ export function createFeeds(stateFor: Readonly<Record<Feed['kind'], StateFor>>):
   }
   const timer = setInterval(pushAll, CLASS_LIMITS.feedMs)
   timer.unref()
-  const add = (kind: Feed['kind']) => (page: WebSocket, visitor: Visitor) => {
-    const feed: Feed = { kind, visitor, sent: null }
+  const add = (kind: Feed['kind']) => (page: WebSocket, visitor: Visitor, classId?: string) => {
+    const feed: Feed = { kind, visitor, classId, sent: null }
     open.set(page, feed)
     page.on('close', () => open.delete(page))
     // Only this page: after a restart of the server, all pages of the class come back at the same time.
-    send(page, feed, stateFor[kind](visitor))
+    send(page, feed, stateFor[kind](visitor, classId))
   }
   return {
     staff: add('staff'),

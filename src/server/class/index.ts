@@ -13,6 +13,7 @@ import type { ProgressBook } from '../store/progress.ts'
 import type { OwnSeat } from '../own-seat.ts'
 import { createActivity } from './activity.ts'
 import { createClassBook } from './book.ts'
+import { classesFor } from './choose.ts'
 import { createClassroom } from './classroom.ts'
 import { createConsents } from './consents.ts'
 import { createFeeds } from './feeds.ts'
@@ -76,14 +77,15 @@ export function createClassParts(options: ClassOptions): ClassParts {
     ),
     socketsOf: (person) => sockets.openOf(person),
     labsOf: classLabs.stateOf,
+    labPlaceOf: classLabs.placeOf,
     sendingOf: options.sendingOf,
     hintFor: createHints(() => loadLabs(root)),
     now: Date.now,
   }
   const feeds = createFeeds({
-    staff: ({ person }) => {
-      const record = classes.classFor(person)
-      return record ? JSON.stringify(classState(classSources, record, person)) : null
+    staff: ({ person }, classId) => {
+      const [record, another] = classesFor(classes, person, classId)
+      return record && !another ? JSON.stringify(classState(classSources, record, person)) : null
     },
     seat: ({ person }) => {
       if (options.ownSeat) return options.ownSeat.state && JSON.stringify(options.ownSeat.state)

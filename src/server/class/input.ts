@@ -2,6 +2,7 @@
 import { z } from 'zod'
 import { ROSTER_FIELDS } from '../../wire/class-api.ts'
 import { FAULT, ID, LAB, LESSON } from '../input.ts'
+import { DAYS_FIELDS, HOURS } from './days/input.ts'
 import { CLASS_LIMITS } from './limits.ts'
 
 const time = z.iso.datetime({ precision: 3 })
@@ -38,6 +39,7 @@ export const MESSAGE = z.strictObject({
 export const OPEN = z.strictObject({
   title,
   endsAt: time.optional(),
+  hours: HOURS.optional(),
   seats: seats.optional(),
   lessons: lessons.optional(),
   forgetAt: forgetAt.optional(),
@@ -51,6 +53,7 @@ export const CHANGE = z.strictObject({
   lesson: LESSON.nullable().optional(),
   lessons: lessons.optional(),
   forgetAt: forgetAt.nullable().optional(),
+  ...DAYS_FIELDS,
 })
 export const CLASS_FAULT = FAULT.extend({ seats: z.array(SEAT).min(1).max(1_000).optional() })
 export const LABS = z.strictObject({

@@ -2,6 +2,7 @@
 import { randomUUID } from 'node:crypto'
 import { HalabError } from '../../lib/errors.ts'
 import type { JoinInfo, JoinRequest, RosterPerson } from '../../wire/class-api.ts'
+import type { ClassPreview } from '../../wire/joining-api.ts'
 import { readCode } from '../../wire/join-link.ts'
 import type { Role } from '../../wire/person.ts'
 import { digest } from '../secrets.ts'
@@ -15,9 +16,11 @@ import { isOver } from './state.ts'
 
 export interface Joining {
   info(): JoinInfo
+  /** The class with this code. One that has ended is found only if its id is in `ownClasses`. Throws `bad-code`. */
+  preview(code: string, ownClasses: readonly string[]): ClassPreview
   /**
-   * Gives a learner a seat. Throws `bad-code`, `class-locked`, `class-full`, `not-in-roster`, `seat-taken` or
-   * `bad-input`.
+   * Gives a learner a seat. Throws `bad-code`, `class-locked`, `class-full`, `not-in-roster`, `seat-taken`,
+   * `name-taken` or `bad-input`.
    */
   join(request: JoinRequest): { readonly member: Member; readonly returnCode: string }
   /** Finds the person to whom a return code or an invitation belongs. Throws `bad-code`. */
@@ -29,8 +32,14 @@ export interface Joining {
 }
 
 export function createJoining(book: ClassBook, now: () => Date): Joining {
-  const openClass = (): ClassRecord | undefined =>
-    book.openClasses().find(({ isLms, endsAt }) => !isLms && !isOver(endsAt, now().getTime()))
+  const joinable = (): readonly ClassRecord[] =>
+    book.openClasses().filter(({ isLms, endsAt }) => !isLms && !isOver(endsAt, now().getTime()))
+  const classWith = (code: string, among: readonly ClassRecord[]): ClassRecord => {
+    const record = among.find((each) => each.code === readCode(code))
+    if (!record) throw badCode()
+    return record
+  }
+  const asksOf = ({ id }: ClassRecord) => (book.rosterSize(id) === null ? 'name' : 'identifier')
 
   const withNewCode = (
     member: Member,
@@ -43,15 +52,18 @@ export function createJoining(book: ClassBook, now: () => Date): Joining {
 
   return {
     info() {
-      const record = openClass()
-      return {
-        open: record !== undefined && !record.isLocked,
-        asks: record && book.rosterSize(record.id) !== null ? 'identifier' : 'name',
-      }
+      const open = joinable().filter(({ isLocked }) => !isLocked)
+      const hasRosters = open.length > 0 && open.every((each) => asksOf(each) === 'identifier')
+      return { open: open.length > 0, asks: hasRosters ? 'identifier' : 'name' }
+    },
+    preview(code, ownClasses) {
+      const own = book.list().filter(({ id }) => ownClasses.includes(id))
+      const record = classWith(code, [...joinable(), ...own])
+      const { id, title, forgetAt, isLocked } = record
+      return { id, title, forgetAt, isLocked, asks: asksOf(record) }
     },
     join({ code, name, identifier, machine }) {
-      const record = openClass()
-      if (!record || readCode(code) !== record.code) throw badCode()
+      const record = classWith(code, joinable())
       if (record.isLocked)
         throw new HalabError('class-locked', 'New learners cannot join this class any more', {
           hint: 'If you have joined before, use your return code. Otherwise ask the instructor.',
@@ -62,7 +74,7 @@ export function createJoining(book: ClassBook, now: () => Date): Joining {
           'class-full',
           `All ${record.seatLimit} seats of this class are taken`,
           {
-            hint: 'Ask the instructor to add a seat.',
+            hint: 'If you have joined before, use your return code. Otherwise ask the instructor to add a seat.',
           },
         )
       const listed = findInRoster(book.roster(record.id), identifier)
@@ -72,6 +84,8 @@ export function createJoining(book: ClassBook, now: () => Date): Joining {
         })
       const shown = cleanName(name ?? '') || listed?.person.name
       if (!shown) throw new HalabError('bad-input', 'Enter the name that others should see')
+      // Two people in a roster may have the same name.
+      if (shown !== listed?.person.name) requireFreeName(shown, learners)
       return withNewCode({
         id: randomUUID(),
         role: 'learner',
@@ -92,7 +106,7 @@ export function createJoining(book: ClassBook, now: () => Date): Joining {
         .list()
         .flatMap(({ id }) => book.members(id))
         .find(({ returnDigest }) => returnDigest === wanted)
-      if (!found) throw badCode()
+      if (!found) throw badReturnCode()
       return found
     },
     renewCode: (member) => withNewCode(member).returnCode,
@@ -150,6 +164,20 @@ export function cleanName(name: string): string {
     .replace(/\p{Cs}$/u, '')
     .trimEnd()
 }
+
+/** Throws `name-taken`. A learner who has lost their device would otherwise get a second seat, without their results. */
+export function requireFreeName(name: string, others: readonly Member[]): void {
+  const plain = (text: string) => text.normalize('NFKC').toLowerCase()
+  if (!others.some((other) => plain(other.name) === plain(name))) return
+  throw new HalabError('name-taken', 'Someone in this class already has this name', {
+    hint: 'Is it you? Use your return code, or ask the instructor for a new one. Otherwise add something to the name, such as an initial.',
+  })
+}
+
+const badReturnCode = (): HalabError =>
+  new HalabError('bad-code', 'This return code or invitation is not valid', {
+    hint: `Check its ${CLASS_LIMITS.returnCodeLetters} letters. It stops working when an instructor makes a new one, or when the class’s data is deleted.`,
+  })
 
 const badCode = (): HalabError =>
   new HalabError('bad-code', 'This code is not valid', {

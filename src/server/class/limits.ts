@@ -3,9 +3,7 @@ import { CLASS_INPUT } from '../../wire/class-limits.ts'
 
 export const CLASS_LIMITS = {
   ...CLASS_INPUT,
-  /** Return codes are valid as long as the class is, and there is one for each learner. */
-  returnCodeLetters: 12,
-  /** How many codes may be tried a minute. A whole class comes from one address within the same minute. */
+  /** How many codes may be tried a minute. A whole class comes from one address within a minute, with two tries each. */
   triesPerAddress: 300,
   triesOverall: 600,
 
@@ -27,8 +25,8 @@ export const CLASS_LIMITS = {
   seatNumber: 100_000,
   /** How long that machine may take for its answer. */
   ownAnswerMs: 20_000,
-  /** A class without an end is closed after this time, because its instructor has forgotten it. */
-  openHours: 24,
+  /** How many seats in other classes a browser keeps. Each makes its cookie longer. */
+  keptSeats: 5,
 
   /** Largest roster. The list of a whole school has fewer people, and is smaller. */
   rosterPeople: 10_000,

@@ -1,8 +1,9 @@
 /** What is stored of a class and its members. */
 import type { ClassMessage, SeatReport } from '../../wire/class-api.ts'
+import type { DaysChange } from '../../wire/days-api.ts'
 import type { Person } from '../people/person.ts'
 
-export interface ClassRecord {
+export interface ClassRecord extends DaysChange {
   readonly id: string
   readonly title: string
   /** The code to join, without a dash. */

@@ -1,5 +1,6 @@
 /** Translates between the records of classes and people, and the rows of their tables. */
 import type { SQLInputValue, SQLOutputValue } from 'node:sqlite'
+import type { DaysChange } from '../../wire/days-api.ts'
 import type { ClassRecord, Member } from './records.ts'
 
 export type Row = Readonly<Record<string, SQLOutputValue>>
@@ -29,6 +30,7 @@ export function classOf(row: Row): ClassRecord {
     lesson: textOrNull(row['lesson']),
     lessons: (json(row['lessons']) ?? []) as ClassRecord['lessons'],
     message: json(row['message']) as ClassRecord['message'],
+    ...(json(row['days']) as DaysChange | null),
   }
 }
 
@@ -47,8 +49,16 @@ export function classRow(record: ClassRecord): Values {
     lesson: record.lesson,
     lessons: JSON.stringify(record.lessons),
     message: asJson(record.message),
+    days: asJson(daysOf(record)),
   }
 }
+
+/** The daily hours and pauses that the class has. */
+export const daysOf = ({ hours, pausedUntil, overtimeUntil }: ClassRecord): DaysChange => ({
+  ...(hours && { hours }),
+  ...(pausedUntil && { pausedUntil }),
+  ...(overtimeUntil && { overtimeUntil }),
+})
 
 export function memberOf(row: Row): Member {
   return {

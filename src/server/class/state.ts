@@ -22,6 +22,7 @@ import type { Activity } from './activity.ts'
 import type { ClassBook } from './book.ts'
 import { showCode } from './codes.ts'
 import type { Consents } from './consents.ts'
+import { dayOf, dayOfMember } from './days/index.ts'
 import { CLASS_LIMITS } from './limits.ts'
 import { reportedRun } from './own-machines.ts'
 import type { ClassRecord, Member } from './records.ts'
@@ -41,6 +42,7 @@ export interface ClassSources {
   /** How many sockets the person's pages have open. */
   readonly socketsOf: (person: string) => number
   readonly labsOf: (classId: string) => ClassLabs
+  readonly labPlaceOf?: (person: string) => number | undefined
   readonly sendingOf: (classId: string) => SendingSummary | undefined
   /** The lab's first hint for a reason code; null if there is none. */
   readonly hintFor: (lab: string, task: string, code: string) => string | null
@@ -67,6 +69,8 @@ export function classState(sources: ClassSources, record: ClassRecord, viewer: P
     lesson,
     lessons,
     ...(record.isLms && { isLms: true }),
+    ...(record.hours && { hours: record.hours }),
+    ...dayOf(record, sources.now()),
     code: showCode(record.code),
     joinUrl: `${joinPage}#${showCode(record.code)}`,
     message: isOver(message?.until ?? null, sources.now()) ? null : message,
@@ -95,6 +99,8 @@ export function seatState(sources: ClassSources, record: ClassRecord, member: Me
     endsAt,
     // For a learner who has more time than the others, the class is still open.
     closedAt: isOver(endsAt, now()) ? record.closedAt : null,
+    ...dayOfMember(record, member, now()),
+    labPlace: sources.labPlaceOf?.(member.id),
     seat: member.seat ?? 0,
     name: member.name,
     message: isOver(message?.until ?? null, now()) ? null : message,
@@ -139,7 +145,10 @@ function tileOf(
     quietMs: activeAtMs === null ? null : now() - activeAtMs,
     sinceProgressMs: now() - progressAtMs,
     tries: Math.max(0, ...doing.tries.values()),
-    othersMs: lab && open ? activity.timesMs(lab, open.id) : [],
+    othersMs:
+      lab && open
+        ? activity.timesMs(lab, open.id, (id) => book.member(id)?.classId === record.id)
+        : [],
   })
   const consent = consents.of(member.id).find(({ id }) => id === viewer.id)
   return {

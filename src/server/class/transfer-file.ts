@@ -5,12 +5,14 @@ import type { ClassFile, ClassFilePerson } from '../../wire/class-api.ts'
 import { firstMistake, ID, LESSON } from '../input.ts'
 import { progressFile, PROGRESS_FILE } from '../store/progress-file.ts'
 import { showCode } from './codes.ts'
+import { DAYS_FIELDS } from './days/input.ts'
 import { cleanName } from './joining.ts'
 import { CLASS_LIMITS } from './limits.ts'
 import type { ClassRecord } from './records.ts'
+import { daysOf } from './rows.ts'
 import type { ClassSources } from './state.ts'
 
-const VERSION = 2
+const VERSION = 3
 
 const time = z.iso.datetime({ precision: 3 })
 const name = z.string().max(1_000).transform(cleanName)
@@ -56,7 +58,7 @@ const person = z
 const HEAD = z.object({ format: z.literal('halab-class'), version: z.int().min(1) })
 const FILE: z.ZodType<ClassFile> = z.strictObject({
   format: z.literal('halab-class'),
-  version: z.literal([1, VERSION]),
+  version: z.literal([1, 2, VERSION]),
   exportedAt: time,
   class: z.strictObject({
     id: z.uuid(),
@@ -69,6 +71,7 @@ const FILE: z.ZodType<ClassFile> = z.strictObject({
     seatLimit: z.int().min(1).max(CLASS_LIMITS.maxSeats),
     lesson: LESSON.nullable(),
     lessons: z.array(LESSON).max(CLASS_LIMITS.lessons),
+    ...DAYS_FIELDS,
   }),
   people: z.array(person).superRefine((people, context) => {
     for (const field of ['id', 'seat', 'returnDigest'] as const) {
@@ -121,6 +124,7 @@ export function classFile(
       seatLimit,
       lesson,
       lessons,
+      ...daysOf(record),
     },
     people,
     roster,

@@ -3,17 +3,20 @@ import { HalabError } from '../../lib/errors.ts'
 import type { ClassFile, ClassFilePerson } from '../../wire/class-api.ts'
 import { readCode } from '../../wire/join-link.ts'
 import type { ClassBook } from './book.ts'
+import { newCode } from './codes.ts'
 import type { ClassRecord, Member } from './records.ts'
 import { isOver } from './state.ts'
 
 /**
- * Saves the class, and returns its record. Throws `class-exists`, `class-open`, `class-expired` or `bad-class-file`, and
+ * Saves the class, and returns its record. Throws `class-exists`, `class-expired` or `bad-class-file`, and
  * then changes nothing.
  */
 export function importClass(book: ClassBook, file: ClassFile, nowMs: number): ClassRecord {
   refuseConflicts(book, file, nowMs)
-  const { code, ...known } = file.class
-  const record = { ...known, code: readCode(code), isLocked: false, message: null }
+  const code = readCode(file.class.code)
+  // The code decides which class a learner joins, so no two classes have the same.
+  const isTaken = book.list().some((each) => each.code === code)
+  const record = { ...file.class, code: isTaken ? newCode() : code, isLocked: false, message: null }
   const free = file.roster.map((person) => JSON.stringify(person))
   const members = file.people.map((person, index): Member => {
     const line = person.roster && free.indexOf(JSON.stringify(person.roster))
@@ -56,7 +59,7 @@ function memberOf(person: ClassFilePerson, classId: string, roster: number | nul
 }
 
 function refuseConflicts(book: ClassBook, file: ClassFile, nowMs: number): void {
-  const { title, forgetAt, closedAt } = file.class
+  const { title, forgetAt } = file.class
   const classes = book.list()
   const ids = new Set(file.people.map(({ id }) => id))
   const digests = new Set(file.people.flatMap(({ returnDigest }) => returnDigest ?? []))
@@ -77,9 +80,4 @@ function refuseConflicts(book: ClassBook, file: ClassFile, nowMs: number): void 
       `The data of the class “${title}” had to be deleted on ${forgetAt.slice(0, 10)}`,
       { hint: 'Delete the file, too.' },
     )
-  const open = book.openClass()
-  if (open && closedAt === null)
-    throw new HalabError('class-open', `The class “${open.title}” is still open`, {
-      hint: 'Close it first, because only one class can be open at a time.',
-    })
 }

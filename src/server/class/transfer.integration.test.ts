@@ -103,15 +103,14 @@ test('a file with a mistake or a conflict is refused with the reason, and change
     ],
   ] as const)
     expect(await send(changed)).toEqual([400, 'bad-class-file', expect.stringContaining(message)])
-  expect((await send({ ...file, version: 3 })).slice(0, 2)).toEqual([422, 'newer-class-file'])
+  expect((await send({ ...file, version: 4 })).slice(0, 2)).toEqual([422, 'newer-class-file'])
   const expired = { ...file, class: { ...file.class, forgetAt: '2026-03-16T15:00:00.000Z' } }
   expect((await send(expired)).slice(0, 2)).toEqual([409, 'class-expired'])
 
+  expect((await own.api(owner, 'GET', '/api/classes')).json).toHaveLength(0)
+
   await own.api(owner, 'POST', '/api/class/open', { title: 'Today', sharedUser: true })
   const open = { ...file, class: { ...file.class, closedAt: null } }
-  expect((await send(open)).slice(0, 2)).toEqual([409, 'class-open'])
-  expect((await own.api(owner, 'GET', '/api/classes')).json).toHaveLength(1)
-
-  expect((await own.api(owner, 'POST', '/api/class/import', file)).status).toBe(201)
+  expect((await own.api(owner, 'POST', '/api/class/import', open)).status).toBe(201)
   expect((await send(file)).slice(0, 2)).toEqual([409, 'class-exists'])
 })

@@ -1,7 +1,8 @@
 /** The seat of this machine in a class on another server: joining, what the class sends, and what it receives. */
 import { errorBody, HalabError, isHalabError } from '../../lib/errors.ts'
 import type { OwnCourse, OwnSeat } from '../own-seat.ts'
-import type { Joined, JoinRequest, SeatState } from '../../wire/class-api.ts'
+import type { Joined, JoinInfo, JoinRequest, SeatState } from '../../wire/class-api.ts'
+import type { ClassPreview } from '../../wire/joining-api.ts'
 import { withChanges } from './changes.ts'
 import { isTemporary, type ClassClient } from './class-client.ts'
 import { followClass } from './class-feed.ts'
@@ -161,6 +162,15 @@ export function createClassSeat({ client, keeper, onNews, warn }: SeatOptions): 
       }),
     },
     info: () => client.request('GET', '/api/join'),
+    preview: (code) =>
+      client
+        .request<ClassPreview>('POST', '/api/join/class', { code })
+        .catch(async (error: unknown) => {
+          // A server of an earlier release lacks this route, and has only one open class.
+          if (!['unknown-path', 'no-session'].includes(errorBody(error).code)) throw error
+          const { open, asks } = await client.request<JoinInfo>('GET', '/api/join')
+          return { asks, isLocked: !open }
+        }),
     join: (wanted) => take('/api/join', { ...wanted, machine: 'own' }),
     comeBack: (code) => take('/api/join/return', { code }),
     async change(change) {

@@ -55,7 +55,7 @@ export async function openSeat(wanted: SeatRequest): Promise<OpenSeat> {
 }
 
 async function enter(seat: OwnSeat, code: string, wanted: SeatRequest): Promise<Joined> {
-  const { open, asks } = await seat.info().catch((error: unknown) => {
+  const { open } = await seat.info().catch((error: unknown) => {
     if (!isHalabError(error) || error.code !== 'unknown-path') throw error
     throw new HalabError('server-too-old', 'The halab on that server is too old for classes', {
       hint: 'Ask the instructor to update it.',
@@ -67,6 +67,7 @@ async function enter(seat: OwnSeat, code: string, wanted: SeatRequest): Promise<
     throw new HalabError('class-closed', 'No class on that server admits learners now', {
       hint: 'Ask the instructor. If you have joined before, give your return code instead of the class’s code.',
     })
+  const { asks } = await seat.preview(code)
   const identifier =
     wanted.identifier ?? (asks === 'identifier' ? await wanted.ask('identifier') : undefined)
   // With a roster, the name in the roster is the default.

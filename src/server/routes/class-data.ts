@@ -66,8 +66,11 @@ export function classDataRoutes(app: FastifyInstance, context: ServerContext): v
     const { person } = visitorOf(request)
     // The owner has to name the class. When two people press the button, “the newest class” is another one for the
     // second of them.
-    await forgetting.forgetClass(person.classId ?? check(NAMED, request.query, 'query').class)
-    if (person.role !== 'owner') reply.header('set-cookie', cookie.clear())
+    const isOwner = person.role === 'owner'
+    await forgetting.forgetClass(
+      isOwner ? check(NAMED, request.query, 'query').class : classOf(context, request).id,
+    )
+    if (!isOwner) reply.header('set-cookie', cookie.clear())
     return reply.code(204).send()
   })
 }

@@ -3,31 +3,39 @@ import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { z } from 'zod'
 import { HalabError } from '../../lib/errors.ts'
 import type { ClassListing, ClassState, OpenedClass } from '../../wire/class-api.ts'
+import { chooseClass } from '../class/choose.ts'
 import { signature } from '../class/classroom.ts'
+import { showCode } from '../class/codes.ts'
+import { dayOf } from '../class/days/index.ts'
 import { CHANGE, CLAIM, EXTEND, INVITE, MESSAGE, OPEN, SEAT } from '../class/input.ts'
+import { CLASS_LIMITS } from '../class/limits.ts'
 import type { ClassRecord, Member } from '../class/records.ts'
 import { classState } from '../class/state.ts'
 import type { ServerContext } from '../context.ts'
-import { check, EMPTY, ID } from '../input.ts'
+import { check, EMPTY } from '../input.ts'
 import { ALLOW } from '../people/access.ts'
 import { visitorOf } from '../people/visitors.ts'
 
-const QUERY = z.object({ class: ID.optional() })
+const QUERY = z.object({ class: z.string().min(1).max(CLASS_LIMITS.titleChars).optional() })
 
 export function classRoutes(app: FastifyInstance, context: ServerContext): void {
   const { classes, classroom, joining, classSources, feeds } = context
 
   app.get('/api/classes', ALLOW.owner, (): ClassListing[] =>
-    classes.list().map(({ id, title, openedAt, endsAt, closedAt, forgetAt, isLms }) => ({
-      id,
-      title,
-      openedAt,
-      endsAt,
-      closedAt,
-      forgetAt,
-      ...(isLms && { isLms }),
-      learners: classes.learners(id).length,
-    })),
+    classes.list().map((record) => {
+      const { id, title, openedAt, endsAt, closedAt, forgetAt, isLms } = record
+      return {
+        id,
+        title,
+        openedAt,
+        endsAt,
+        closedAt,
+        forgetAt,
+        ...(isLms ? { isLms } : { code: showCode(record.code) }),
+        ...dayOf(record, Date.now()),
+        learners: classes.learners(id).length,
+      }
+    }),
   )
 
   app.post('/api/class/open', ALLOW.owner, async (request, reply) => {
@@ -46,14 +54,16 @@ export function classRoutes(app: FastifyInstance, context: ServerContext): void 
 
   app.post('/api/class/change', ALLOW.instructor, (request) => {
     const { person } = visitorOf(request)
-    classroom.change(classOf(context, request), check(CHANGE, request.body), person)
-    return stateOf(context, request)
+    const record = classOf(context, request)
+    classroom.change(record, check(CHANGE, request.body), person)
+    return stateOf(context, request, record)
   })
 
   app.post('/api/class/close', ALLOW.instructor, async (request) => {
     check(EMPTY, request.body)
-    classroom.close(classOf(context, request), visitorOf(request).person)
-    return stateOf(context, request)
+    const record = classOf(context, request)
+    classroom.close(record, visitorOf(request).person)
+    return stateOf(context, request, record)
   })
 
   app.post('/api/class/messages', ALLOW.instructor, (request) => {
@@ -105,23 +115,23 @@ export function classRoutes(app: FastifyInstance, context: ServerContext): void 
       return stateOf(context, request)
     })
 
-  /** The state after a change, which the other pages of the class see at once. */
-  function stateOf({ classSources: sources }: ServerContext, request: FastifyRequest): ClassState {
+  /**
+   * The state after a change, which the other pages of the class see at once. After a change of its title or its end,
+   * the request may mean another class than `changed`.
+   */
+  function stateOf(
+    { classSources: sources }: ServerContext,
+    request: FastifyRequest,
+    changed = classOf(context, request),
+  ): ClassState {
     feeds.push()
-    return classState(sources, classOf(context, request), visitorOf(request).person)
+    return classState(sources, classes.find(changed.id) ?? changed, visitorOf(request).person)
   }
 }
 
-/** The class of the person who asks. The owner can name another one in the query. Throws `no-class`. */
+/** The class of the person who asks. The owner can name any class in the query. Throws the errors of `chooseClass`. */
 export function classOf({ classes }: ServerContext, request: FastifyRequest): ClassRecord {
-  const { person } = visitorOf(request)
-  const { class: wanted } = check(QUERY, request.query, 'query')
-  const isNamed = wanted !== undefined && person.role === 'owner'
-  const record = isNamed ? classes.find(wanted) : classes.classFor(person)
-  if (record) return record
-  throw new HalabError('no-class', 'There is no class', {
-    hint: 'Open one on the page /class/, or with `halab class open "TITLE"`.',
-  })
+  return chooseClass(classes, visitorOf(request).person, check(QUERY, request.query, 'query').class)
 }
 
 /** The learner on the seat in the path. Throws `unknown-seat`. */

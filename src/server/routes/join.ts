@@ -1,17 +1,23 @@
 /** Routes for joining a class, with a code that people type. */
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import type { Joined } from '../../wire/class-api.ts'
+import { z } from 'zod'
+import type { Joined, JoinInfo } from '../../wire/class-api.ts'
+import type { ClassPreview, HeldSeat } from '../../wire/joining-api.ts'
 import { HalabError } from '../../lib/errors.ts'
 import { CLASS_LIMITS } from '../class/limits.ts'
 import type { Member } from '../class/records.ts'
+import { endOf, isOver } from '../class/state.ts'
 import type { ServerContext } from '../context.ts'
 import { CODE, JOIN } from '../class/input.ts'
-import { check } from '../input.ts'
+import { check, ID } from '../input.ts'
 import { createRateLimit } from '../rate-limit.ts'
 import { ALLOW } from '../people/access.ts'
+import { keepSeats, seatsOf } from '../people/kept-seats.ts'
+
+const SWITCH = z.strictObject({ classId: ID })
 
 export function joinRoutes(app: FastifyInstance, context: ServerContext): void {
-  const { classes, joining, sessions, cookie, visitors, addressOf } = context
+  const { classes, joining, sessions, sockets, cookie, visitors, addressOf } = context
   const byAddress = createRateLimit(CLASS_LIMITS.triesPerAddress)
   const overall = createRateLimit(CLASS_LIMITS.triesOverall)
 
@@ -32,20 +38,53 @@ export function joinRoutes(app: FastifyInstance, context: ServerContext): void {
       },
     )
   }
+  /** Makes the browser this member. It keeps its seats in other classes. */
   const admit = (
     request: FastifyRequest,
     reply: FastifyReply,
     member: Member,
     returnCode: string | null,
+    secret?: string,
   ) => {
-    const { secret } = sessions.logIn(request, member.id)
     const { role, name, seat, classId } = member
-    const lesson = classes.find(classId)?.lesson ?? null
-    const joined: Joined = { person: { role, name, seat }, returnCode, lesson }
-    return reply.header('set-cookie', cookie.set(secret)).send(joined)
+    const others = seatsOf(context, request).filter((each) => each.member.classId !== classId)
+    // Open pages of the earlier class would show one seat, and send requests for another.
+    for (const { session } of others) sockets.endSession(session.id)
+    const session = cookie.set(secret ?? sessions.logIn(request, member.id).secret)
+    const { title, lesson = null } = classes.find(classId) ?? {}
+    const joined: Joined = { person: { role, name, seat }, returnCode, lesson, title }
+    return reply.header('set-cookie', [session, ...keepSeats(cookie, request, others)]).send(joined)
   }
+  const heldBy = (request: FastifyRequest): readonly HeldSeat[] =>
+    seatsOf(context, request).flatMap(({ member, isCurrent }) => {
+      const { role, name, seat, classId } = member
+      const record = classes.find(classId)
+      if (!record) return []
+      const hasEnded = isOver(endOf(record, member), Date.now())
+      return [{ role, name, seat, classId, title: record.title, hasEnded, isCurrent }]
+    })
 
-  app.get('/api/join', ALLOW.everyone, () => joining.info())
+  app.get('/api/join', ALLOW.everyone, (request): JoinInfo => {
+    const seats = heldBy(request)
+    return { ...joining.info(), ...(seats.length > 0 && { seats }) }
+  })
+
+  app.post('/api/join/class', ALLOW.everyone, (request): ClassPreview => {
+    countTry(request)
+    const own = heldBy(request).map(({ classId }) => classId)
+    return joining.preview(check(CODE, request.body).code, own)
+  })
+
+  app.post('/api/join/switch', ALLOW.everyone, (request, reply) => {
+    const { classId } = check(SWITCH, request.body)
+    // The owner's session would not be kept.
+    if (visitors.find(request)?.person.role === 'owner') refuseStaff(request)
+    const found = seatsOf(context, request).find(({ member }) => member.classId === classId)
+    if (found) return admit(request, reply, found.member, null, found.secret)
+    throw new HalabError('unknown-seat', 'This browser has no seat in that class any more', {
+      hint: 'Use your return code.',
+    })
+  })
 
   app.post('/api/join', ALLOW.everyone, (request, reply) => {
     countTry(request)

@@ -46,6 +46,7 @@ export function ownSeatRoutes(app: FastifyInstance, { feeds }: ServerContext, se
   })
 
   app.get('/api/join', ALLOW.anyone, () => seat.info())
+  app.post('/api/join/class', ALLOW.anyone, ({ body }) => seat.preview(check(CODE, body).code))
   app.post('/api/join', ALLOW.anyone, ({ body }, reply) => {
     reply.code(201)
     return seat.join(check(JOIN, body))

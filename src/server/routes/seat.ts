@@ -3,7 +3,7 @@ import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { HalabError } from '../../lib/errors.ts'
 import type { SeatState } from '../../wire/class-api.ts'
 import { NAME, NOTE, WATCHER } from '../class/input.ts'
-import { cleanName } from '../class/joining.ts'
+import { cleanName, requireFreeName } from '../class/joining.ts'
 import { CLASS_LIMITS } from '../class/limits.ts'
 import type { Member } from '../class/records.ts'
 import { readReport, takeReport } from '../class/reports.ts'
@@ -12,6 +12,7 @@ import type { ServerContext } from '../context.ts'
 import { check, EMPTY } from '../input.ts'
 import { SERVER_LIMITS } from '../limits.ts'
 import { ALLOW } from '../people/access.ts'
+import { dropSeats } from '../people/kept-seats.ts'
 import { visitorOf } from '../people/visitors.ts'
 import { createRateLimit } from '../rate-limit.ts'
 
@@ -40,7 +41,10 @@ export function seatRoutes(app: FastifyInstance, context: ServerContext): void {
   app.put('/api/seat/name', ALLOW.seat, (request) => {
     const name = cleanName(check(NAME, request.body).name)
     if (!name) throw new HalabError('bad-input', 'Enter the name that others should see')
-    classes.saveMember({ ...memberOf(request), name })
+    const member = memberOf(request)
+    const others = classes.learners(member.classId).filter(({ id }) => id !== member.id)
+    if (name !== member.name) requireFreeName(name, others)
+    classes.saveMember({ ...member, name })
     return answer(request)
   })
 
@@ -48,7 +52,7 @@ export function seatRoutes(app: FastifyInstance, context: ServerContext): void {
   app.delete('/api/seat', ALLOW.seat, async (request, reply) => {
     check(EMPTY, request.body)
     const { session, person } = visitorOf(request)
-    reply.header('set-cookie', cookie.clear())
+    reply.header('set-cookie', [cookie.clear(), ...dropSeats(context, request)])
     if (hasProgress(context, memberOf(request)) || sessions.hasOthers(session)) {
       sessions.end(session)
       sockets.endSession(session.id)

@@ -6,6 +6,7 @@ import type { ServerContext } from '../context.ts'
 import { check, EMPTY, TOKEN } from '../input.ts'
 import { SERVER_LIMITS } from '../limits.ts'
 import { ALLOW } from '../people/access.ts'
+import { dropSeats } from '../people/kept-seats.ts'
 import { OWNER, type Person } from '../people/person.ts'
 import { visitorOf } from '../people/visitors.ts'
 import { createRateLimit } from '../rate-limit.ts'
@@ -41,6 +42,7 @@ export function sessionRoutes(app: FastifyInstance, context: ServerContext): voi
     const { session } = visitorOf(request)
     sessions.end(session)
     sockets.endSession(session.id)
-    return reply.header('set-cookie', cookie.clear()).code(204).send()
+    const cleared = [cookie.clear(), ...dropSeats(context, request)]
+    return reply.header('set-cookie', cleared).code(204).send()
   })
 }

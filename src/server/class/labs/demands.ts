@@ -31,6 +31,8 @@ export interface Demands {
   readonly firm: readonly string[]
   /** For people who may come. */
   readonly soft: readonly string[]
+  /** Set if the demands are those of several classes, which take turns. */
+  readonly isShared?: true
 }
 
 export function demandsOf(needs: ClassNeeds): Demands {

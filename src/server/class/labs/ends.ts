@@ -1,14 +1,16 @@
 /**
- * The end of a class: it is closed when its time is over, and the labs of its learners are paused. Labs are never
- * deleted here. With more time, they continue.
+ * The end of a class: it is closed when its time is over, and the labs of its learners are paused. They are also
+ * paused between its days. Labs are never deleted here. With more time, they continue.
  */
 import { HalabError, isHalabError } from '../../../lib/errors.ts'
+import { minutesUntil, spanWords } from '../../../lib/words.ts'
+import { plannedEnd } from '../../../wire/days-api.ts'
 import type { RunSummary } from '../../../wire/lab.ts'
 import type { Person } from '../../people/person.ts'
 import type { Runs } from '../../runs.ts'
 import type { ClassBook } from '../book.ts'
-import { CLASS_LIMITS } from '../limits.ts'
-import type { ClassRecord, Member } from '../records.ts'
+import { dayOfMember } from '../days/index.ts'
+import type { Member } from '../records.ts'
 import { endOf, isOver } from '../state.ts'
 import { fewAtATime } from './few-at-a-time.ts'
 import type { LearnerLab } from './learner-labs.ts'
@@ -18,7 +20,7 @@ export interface Ends {
   /** Closes classes whose time is over. */
   closeClasses(): void
   hasTime(member: Member): boolean
-  /** Throws `class-over` if this is a learner whose time is over. */
+  /** Throws `class-over` if this is a learner whose time is over, and `class-paused` during a pause. */
   requireTime(person: Person): void
   /** Pauses labs of learners whose time is over, and resumes those of learners who have got more time. */
   pauseAndResume(labs: readonly LearnerLab[]): Promise<void>
@@ -27,8 +29,10 @@ export interface Ends {
 interface EndsOptions {
   readonly classes: ClassBook
   readonly runs: Runs
-  /** Reserves CPU for a paused lab. Returns false if there is none. */
-  readonly mayResume: (run: RunSummary) => boolean
+  /** Reserves CPU for paused labs, and returns those for which there is some. */
+  readonly mayResume: (paused: readonly LearnerLab[]) => readonly LearnerLab[]
+  /** The lab that has to make room for another class. */
+  readonly givingWay: () => RunSummary | undefined
   /** Whether a page of this person is open. */
   readonly isHere: (person: string) => boolean
   readonly now: () => number
@@ -36,15 +40,14 @@ interface EndsOptions {
 }
 
 export function createEnds(options: EndsOptions): Ends {
-  const { classes, runs, mayResume, isHere, now, warn } = options
+  const { classes, runs, mayResume, givingWay, isHere, now, warn } = options
+  const continuesAt = (member: Member) => {
+    const record = classes.find(member.classId)
+    return record && dayOfMember(record, member, now()).continuesAt
+  }
   const hasTime = (member: Member) => {
     const record = classes.find(member.classId)
-    return record !== undefined && !isOver(endOf(record, member), now())
-  }
-  const actionFor = ({ learner, run }: LearnerLab): Action | undefined => {
-    if (!hasTime(learner)) return run.state === 'ready' ? PAUSE : undefined
-    // The lab of a learner who has left continues when they come back. Until then it would only take CPU time.
-    return run.paused?.by === 'class' && isHere(learner.id) && mayResume(run) ? RESUME : undefined
+    return record !== undefined && !isOver(endOf(record, member), now()) && !continuesAt(member)
   }
 
   return {
@@ -60,15 +63,31 @@ export function createEnds(options: EndsOptions): Ends {
     requireTime({ id }) {
       const member = classes.member(id)
       if (member?.role !== 'learner' || hasTime(member)) return
+      const at = continuesAt(member)
+      if (at)
+        throw new HalabError(
+          'class-paused',
+          `The class continues in ${spanWords(minutesUntil(at, now()))}`,
+          {
+            hint: 'Until then, labs are paused. They are not deleted.',
+          },
+        )
       throw new HalabError('class-over', 'The class has ended, so your labs are paused', {
         hint: 'They are not deleted. Your instructor can give you more time.',
       })
     },
     async pauseAndResume(labs) {
-      const due = labs.flatMap((lab) => {
-        const action = actionFor(lab)
-        return action ? [{ name: lab.run.name, ...action }] : []
-      })
+      const over = labs.filter(({ learner, run }) => run.state === 'ready' && !hasTime(learner))
+      // The lab of a learner who has left continues when they come back. Until then it would only take CPU time.
+      const wanted = labs.filter(
+        ({ learner, run }) => run.paused?.by === 'class' && isHere(learner.id) && hasTime(learner),
+      )
+      const resumed = mayResume(wanted).map(({ run }) => run)
+      const paused = over.length > 0 ? over.map(({ run }) => run) : [givingWay() ?? []].flat()
+      const due = [
+        ...paused.map(({ name }) => ({ name, ...PAUSE })),
+        ...resumed.map(({ name }) => ({ name, ...RESUME })),
+      ]
       await fewAtATime(due, LAB_LIMITS.atATime, async ({ name, path, body }) => {
         try {
           await (await runs.connect(name, 'pool')).post(path, body)
@@ -90,13 +109,3 @@ interface Action {
 }
 const PAUSE: Action = { path: '/v1/pause', body: { by: 'class' } }
 const RESUME: Action = { path: '/v1/resume', body: {} }
-
-/**
- * When the class will be closed. A class without an end is closed after a day, because its instructor has forgotten it.
- * A course of a learning platform lasts for months.
- */
-function plannedEnd({ openedAt, endsAt, isLms }: ClassRecord): string | null {
-  if (isLms) return endsAt
-  const lastMs = Date.parse(openedAt) + CLASS_LIMITS.openHours * 3_600_000
-  return endsAt ?? new Date(lastMs).toISOString()
-}

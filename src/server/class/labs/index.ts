@@ -26,18 +26,20 @@ import { createCpuRoom } from './cpu-room.ts'
 import { createEnds } from './ends.ts'
 import { createClassFaults } from './faults.ts'
 import { fewAtATime } from './few-at-a-time.ts'
+import { createGivingWay } from './giving-way.ts'
 import { createLearnerLabs } from './learner-labs.ts'
 import { LAB_LIMITS } from './limits.ts'
 import { createNeeds } from './needs.ts'
 import { createOrders } from './orders.ts'
 import { createOutlook } from './outlook.ts'
-import { createQueue } from './queue.ts'
 import { createStarts } from './starts.ts'
-import { createSupply } from './supply.ts'
+import { createSupply, type Supply } from './supply.ts'
 
 export interface ClassLabs extends AsyncDisposable {
   /** What staff see of the labs that were started in advance. */
   stateOf(classId: string): LabsState
+  /** The learner's place in the queue, if a lab that the server has paused is waiting there. */
+  placeOf(person: string): number | undefined
   /** Starts labs in advance: as many as `count` says, or one for each learner. */
   order(record: ClassRecord, lab: string, count: number | null): Promise<void>
   /** Gives a learner a lab. Throws why not, or `lab-queued` with the learner's place in the queue. */
@@ -51,7 +53,7 @@ export interface ClassLabs extends AsyncDisposable {
   admit(name: string, person: Person): Promise<void>
   /** Returns a lab that is ready and that no learner is waiting for, for an instructor. */
   spare(request: StartRequest): Promise<AgentClient | undefined>
-  /** Throws `class-over` if this is a learner whose time is over. */
+  /** Throws `class-over` if this is a learner whose time is over, and `class-paused` during a pause. */
   requireTime(person: Person): void
   injectFault(
     record: ClassRecord,
@@ -85,11 +87,10 @@ export interface ClassLabsOptions {
 
 export function createClassLabs(options: ClassLabsOptions): ClassLabs {
   const { classes, activity, labOwners, runs, course, isHere, passedOf, now, warn } = options
-  const queue = createQueue()
   const labs = createLearnerLabs(classes, labOwners, activity, isHere)
   const cpu = createCpuRoom(runs.cpu)
   const orders = createOrders(options.store, (error) => warn(error, 'orders of labs not read'))
-  const needs = createNeeds({ classes, labs, orders, queue, course, isHere })
+  const needs = createNeeds({ classes, labs, orders, cpu, course, isHere, now })
   const supply = createSupply({ ...options, cpu, demands: needs.demands })
   const outlook = createOutlook({
     waiting: () => needs.waiting(),
@@ -98,19 +99,32 @@ export function createClassLabs(options: ClassLabsOptions): ClassLabs {
     labs,
     isIdle: labs.isIdle,
   })
-  const starts = createStarts({ labOwners, labs, supply, queue, cpu, outlook })
-  const mayResume = (run: RunSummary) => {
-    const hasRoom = cpu.inUse.some(({ name }) => name === run.name) || cpu.fitting([run.lab]) === 1
-    if (hasRoom) cpu.reserve(run)
-    return hasRoom
-  }
-  const ends = createEnds({ classes, runs, mayResume, isHere, now, warn })
+  const starts = createStarts({ labOwners, labs, supply, queue: needs.queue, cpu, outlook })
+  const givingWay = createGivingWay({ needs, labs, cpu, supply, now })
+  const ends = createEnds({ ...options, mayResume: starts.admitAll, givingWay })
   const faults = createClassFaults({ classes, runs, labs })
   /** False while labs of closed classes may still have to be paused. */
   let isSettled = false
   /** False while the server does not know which labs are running: after its start, and while it has no class. */
   let isWatching = false
   let looking: Promise<void> | undefined
+  /** How many classes were open at the last look. */
+  let openCount = 0
+
+  /** Ends the prepared labs, of one kind or of all, that no class needs but the one with this id. */
+  const endPrepared = (classId: string | null, lab?: string) => {
+    const ofOthers = needs.shares(supply.kept).filter((share) => share.classId !== classId)
+    const stays = new Set(ofOthers.map(({ kept }) => kept))
+    return supply.end((each) => each.lab === (lab ?? each.lab) && !stays.has(each))
+  }
+  /** The prepared labs that a class sees. Beside other classes, these are only those that are meant for it. */
+  const preparedFor = (classId: string): Pick<Supply, 'kept' | 'trouble'> => {
+    if (classes.find(classId)?.closedAt !== null) return { kept: [], trouble: null }
+    if (classes.openClasses().length === 1) return supply
+    const own = needs.shares(supply.kept).filter((share) => share.classId === classId)
+    const missing = own.filter(({ kept }) => !kept).map(({ lab }) => lab)
+    return { kept: own.flatMap(({ kept }) => kept ?? []), trouble: supply.troubleWith(missing) }
+  }
 
   async function look(): Promise<void> {
     ends.closeClasses()
@@ -130,8 +144,9 @@ export function createClassLabs(options: ClassLabsOptions): ClassLabs {
     for (const { id } of learners) activity.run(id, labs.current(id))
     await ends.pauseAndResume(labs.all)
     isSettled = !isOpen && !labs.all.some(({ run }) => run.state === 'ready' || isBooting(run))
-    if (classes.openClasses().length === 0 && needs.waiting().length === 0)
-      await supply.end(() => true)
+    const before = openCount
+    openCount = classes.openClasses().length
+    if (openCount === 0 || openCount < before) await endPrepared(null)
     await supply.advance()
   }
 
@@ -158,8 +173,7 @@ export function createClassLabs(options: ClassLabsOptions): ClassLabs {
 
   return {
     stateOf(classId) {
-      const isOpen = classes.find(classId)?.closedAt === null
-      const kept = isOpen ? supply.kept : []
+      const { kept, trouble } = preparedFor(classId)
       const ready = Object.groupBy(
         kept.filter(({ state }) => state === 'warm'),
         ({ lab }) => lab,
@@ -169,10 +183,14 @@ export function createClassLabs(options: ClassLabsOptions): ClassLabs {
           Object.entries(ready).map(([lab, each]) => [lab, each?.length ?? 0]),
         ),
         starting: kept.filter(({ state }) => state === 'booting').length,
-        waiting: needs.waiting().filter(({ person }) => classes.member(person)?.classId === classId)
-          .length,
-        trouble: isOpen ? supply.trouble : null,
+        waiting: needs.waiting().filter((each) => each.classId === classId).length,
+        trouble,
       }
+    },
+    placeOf(person) {
+      if (!labs.of(person).some(({ paused }) => paused?.by === 'class')) return undefined
+      const index = needs.waiting().findIndex((each) => each.person === person && each.isPaused)
+      return index === -1 ? undefined : index + 1
     },
     async order(record, lab, count) {
       if (record.closedAt !== null)
@@ -180,7 +198,7 @@ export function createClassLabs(options: ClassLabsOptions): ClassLabs {
           hint: 'Give it more time first.',
         })
       orders.set(record.id, { lab, count })
-      if (count === 0) await supply.end((each) => each.lab === lab)
+      if (count === 0) await endPrepared(record.id, lab)
       else await runs.installer?.retry({ lab })
       await supply.advance()
     },
@@ -212,8 +230,7 @@ export function createClassLabs(options: ClassLabsOptions): ClassLabs {
     requireTime: ends.requireTime,
     injectFault: faults.inject,
     async endLabsOf(classId) {
-      // Labs that were started in advance belong to no class. Those that another class needs are started again.
-      if (classes.find(classId)?.closedAt === null) await supply.end(() => true)
+      if (classes.find(classId)?.closedAt === null) await endPrepared(classId)
       await endLabsOfPeople(classes.members(classId).map(({ id }) => id))
     },
     endLabsOfPerson: (person) => endLabsOfPeople([person]),

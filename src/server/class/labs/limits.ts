@@ -24,6 +24,9 @@ export const LAB_LIMITS = {
   /** How long a request waits for a new lab to answer. The learner's place must not be forgotten in the meantime. */
   launchWaitMs: 5_000,
 
+  /** A class that has less than its share waits this long for a lab to end, before one that is in use is paused for it. */
+  giveWayMs: 5 * 60_000,
+
   /** The same fault is not injected twice within this time: two instructors have pressed the same button. */
   sameFaultMs: 3_000,
 } as const

@@ -1,16 +1,36 @@
 /** Computes which labs the open classes need right now, from everything that the server knows about them. */
+import { lastsWeeks } from '../../../wire/days-api.ts'
 import type { CourseLesson } from '../../pool/course.ts'
+import type { KeptLab } from '../../pool/kept-lab.ts'
 import type { ClassBook } from '../book.ts'
+import { dayOf } from '../days/index.ts'
 import type { ClassRecord } from '../records.ts'
+import type { CpuRoom } from './cpu-room.ts'
 import { demandsOf, type Demands } from './demands.ts'
 import type { LearnerLabs } from './learner-labs.ts'
 import type { Orders } from './orders.ts'
-import type { Queue, Waiting } from './queue.ts'
+import { createQueue, type Queue, type Waiting } from './queue.ts'
+import { countByClass, inTurns } from './turns.ts'
+
+type ClassWaiting = Waiting & { readonly classId: string }
+
+/** A lab that a class needs, and the prepared lab that is meant for it. */
+interface Share {
+  readonly lab: string
+  readonly classId: string
+  readonly kept: KeptLab | undefined
+}
 
 export interface Needs {
+  /** The queue of all classes, in which the class with the fewest running labs comes first. */
+  readonly queue: Queue
   demands(): Demands
   /** Learners in the queue, without those who have just got their lab. */
-  waiting(): readonly Waiting[]
+  waiting(): readonly ClassWaiting[]
+  /** The members whose labs take CPU time, once for each lab. */
+  inUse(): readonly { readonly classId: string }[]
+  /** Says for which class each prepared lab is meant at this moment. */
+  shares(kept: readonly KeptLab[]): readonly Share[]
   /** Takes note of the labs that each learner has passed. */
   pass(labs: ReadonlyMap<string, readonly string[]>): void
 }
@@ -19,54 +39,88 @@ interface NeedsOptions {
   readonly classes: ClassBook
   readonly labs: LearnerLabs
   readonly orders: Orders
-  readonly queue: Queue
+  readonly cpu: CpuRoom
+  readonly now: () => number
   readonly course: readonly CourseLesson[]
   /** Whether a page of this person is open. */
   readonly isHere: (person: string) => boolean
 }
 
 export function createNeeds(options: NeedsOptions): Needs {
-  const { classes, labs, orders, queue, course, isHere } = options
+  const { classes, labs, orders, cpu, course, isHere, now } = options
   let passed: ReadonlyMap<string, readonly string[]> = new Map()
   const running = (person: string) => labs.of(person).map(({ lab }) => lab)
 
+  const inUse = () => {
+    const names = new Set(cpu.inUse.map(({ name }) => name))
+    return labs.all.filter(({ run }) => names.has(run.name)).map(({ learner }) => learner)
+  }
+  const withClasses = (all: readonly Waiting[]): readonly ClassWaiting[] =>
+    all.map((each) => ({ ...each, classId: classes.member(each.person)?.classId ?? '' }))
+  const queue = createQueue(undefined, (all) => {
+    const stoppedFirst = all.toSorted((a, b) => Number(!a.wasStopped) - Number(!b.wasStopped))
+    return inTurns(withClasses(stoppedFirst), inUse())
+  })
   const waiting = () =>
-    queue.list().filter(({ person, lab, isPaused }) => isPaused ?? !running(person).includes(lab))
+    withClasses(queue.list()).filter(
+      ({ person, lab, isPaused }) => isPaused ?? !running(person).includes(lab),
+    )
 
   /** What a class needs besides the labs for which its learners are waiting. */
-  const demandsIn = (record: ClassRecord, queued: readonly Waiting[]): Demands => {
-    const own = queued.filter(({ person }) => classes.member(person)?.classId === record.id)
+  const demandsIn = (record: ClassRecord, queued: readonly ClassWaiting[]): Demands => {
+    const own = queued.filter(({ classId }) => classId === record.id)
     const learners = classes.learners(record.id)
     const onServer = learners.filter(({ report }) => report === null)
     const seats = Math.min(record.seatLimit, classes.rosterSize(record.id) ?? Infinity)
     const ordered = orders.of(record.id)
+    const isPaused = dayOf(record, now()).continuesAt !== undefined
     const { firm, soft } = demandsOf({
       waiting: own.map(({ lab }) => lab),
       lessonLab: course.find(({ id }) => id === record.lesson)?.lab ?? null,
       orders: ordered,
       learners: onServer.map(({ id }) => ({
-        isHere: isHere(id),
+        isHere: !isPaused && isHere(id),
         served: new Set([...(passed.get(id) ?? []), ...running(id)]),
       })),
       expected: record.isLms ? onServer.length : seats - (learners.length - onServer.length),
     })
-    // Learners of a platform's course come over weeks, so labs wait for absent ones only if an instructor orders that.
-    const waitsForAbsent = !record.isLms || ordered.some(({ count }) => count !== 0)
+    // If learners come over weeks, labs wait for absent ones only if an instructor orders that.
+    const waitsForAbsent = !lastsWeeks(record) || ordered.some(({ count }) => count !== 0)
     return { firm: firm.slice(own.length), soft: waitsForAbsent ? soft : [] }
   }
 
+  /** All demands with their classes, each class in its turn. */
+  const wanted = () => {
+    const queued = waiting().filter(({ isPaused }) => !isPaused)
+    const each = classes.openClasses().map((record) => ({ ...demandsIn(record, queued), record }))
+    const all = (kind: 'firm' | 'soft') =>
+      each.flatMap((one) => one[kind].map((lab) => ({ lab, classId: one.record.id })))
+    const firm = [...queued, ...inTurns(all('firm'), [...inUse(), ...queued])]
+    return { firm, soft: inTurns(all('soft'), [...inUse(), ...firm]) }
+  }
+
   return {
+    queue,
     waiting,
+    inUse,
     pass(known) {
       passed = known
     },
     demands() {
-      const queued = waiting().filter(({ isPaused }) => !isPaused)
-      const each = classes.openClasses().map((record) => demandsIn(record, queued))
+      const { firm, soft } = wanted()
       return {
-        firm: [...queued.map(({ lab }) => lab), ...each.flatMap(({ firm }) => firm)],
-        soft: each.flatMap(({ soft }) => soft),
+        firm: firm.map(({ lab }) => lab),
+        soft: soft.map(({ lab }) => lab),
+        ...(countByClass([...firm, ...soft]).size > 1 && { isShared: true }),
       }
+    },
+    shares(kept) {
+      const { firm, soft } = wanted()
+      const free = kept.toSorted((a, b) => Number(b.state === 'warm') - Number(a.state === 'warm'))
+      return [...firm, ...soft].map(({ lab, classId }) => {
+        const index = free.findIndex((each) => each.lab === lab)
+        return { lab, classId, kept: index === -1 ? undefined : free.splice(index, 1)[0] }
+      })
     },
   }
 }

@@ -14,7 +14,7 @@ export interface Outlook {
 }
 
 interface OutlookOptions {
-  /** The learners who wait, in the order in which they came. */
+  /** The learners who wait, in the order in which they are served. */
   readonly waiting: () => readonly Waiting[]
   readonly cpu: CpuRoom
   readonly supply: Supply

@@ -6,10 +6,12 @@ export interface Waiting {
   readonly lab: string
   /** Set if the learner already has this lab, and waits to resume it. */
   readonly isPaused?: true
+  /** Set if the server has paused the lab. It continues before the others of its class. */
+  readonly wasStopped?: true
 }
 
 export interface Queue {
-  /** Those who wait, in the order in which they came. */
+  /** Those who wait, in the order in which they are served. */
   list(): readonly Waiting[]
   /** Takes a place at the end, or keeps the present one. */
   ask(waiting: Waiting): void
@@ -18,12 +20,16 @@ export interface Queue {
   before(person: string, lab: string): number
 }
 
-export function createQueue(now: () => number = () => performance.now()): Queue {
+/** `arrange` gets those who wait in the order in which they came, and may change it. */
+export function createQueue(
+  now: () => number = () => performance.now(),
+  arrange = (all: readonly Waiting[]): readonly Waiting[] => all,
+): Queue {
   const asked = new Map<string, Waiting & { readonly atMs: number }>()
   const keyOf = (person: string, lab: string) => `${person} ${lab}`
   const list = () => {
     for (const [key, { atMs }] of asked) if (now() - atMs > LAB_LIMITS.placeMs) asked.delete(key)
-    return [...asked.values()]
+    return arrange([...asked.values()])
   }
   const indexOf = (person: string, lab: string) =>
     list().findIndex((each) => each.person === person && each.lab === lab)

@@ -7,10 +7,10 @@ import type { LabOwners } from '../../people/lab-owners.ts'
 import type { KeptLab } from '../../pool/kept-lab.ts'
 import type { Member } from '../records.ts'
 import type { CpuRoom } from './cpu-room.ts'
-import type { LearnerLabs } from './learner-labs.ts'
+import type { LearnerLab, LearnerLabs } from './learner-labs.ts'
 import { LAB_LIMITS } from './limits.ts'
 import type { Outlook } from './outlook.ts'
-import type { Queue } from './queue.ts'
+import type { Queue, Waiting } from './queue.ts'
 import type { Supply } from './supply.ts'
 
 export interface Starts {
@@ -22,6 +22,8 @@ export interface Starts {
   start(learner: Member, request: StartRequest): Promise<RunSummary>
   /** Reserves CPU for the learner's paused lab, which the caller then resumes. Throws `lab-queued`. */
   admit(person: string, run: RunSummary): void
+  /** Like `admit`, for labs that continue by themselves. Returns those that have room. The others wait in the queue. */
+  admitAll(paused: readonly LearnerLab[]): readonly LearnerLab[]
 }
 
 interface StartsOptions {
@@ -77,15 +79,25 @@ export function createStarts(options: StartsOptions): Starts {
     throw outlook.queued(waiting)
   }
 
+  function hasRoom(person: string, run: RunSummary): boolean {
+    // The lab still has its share if it was paused a moment ago, or if another page is already resuming it.
+    if (!cpu.inUse.some(({ name }) => name === run.name)) {
+      queue.ask(toResume(person, run))
+      if (!outlook.hasCpu(toResume(person, run))) return false
+    }
+    queue.leave(person, run.lab)
+    cpu.reserve(run)
+    return true
+  }
+
   return {
     admit(person, run) {
-      // The lab still has its share if it was paused a moment ago, or if another page is already resuming it.
-      if (cpu.inUse.some(({ name }) => name === run.name)) return cpu.reserve(run)
-      const waiting = { person, lab: run.lab, isPaused: true } as const
-      queue.ask(waiting)
-      if (!outlook.hasCpu(waiting)) throw outlook.queued(waiting)
-      queue.leave(person, run.lab)
-      cpu.reserve(run)
+      if (!hasRoom(person, run)) throw outlook.queued(toResume(person, run))
+    },
+    admitAll(paused) {
+      // All take their places first, because two classes may continue in the same minute.
+      for (const { learner, run } of paused) queue.ask(toResume(learner.id, run))
+      return paused.filter(({ learner, run }) => hasRoom(learner.id, run))
     },
     async start(learner, request) {
       const { id } = learner
@@ -106,6 +118,13 @@ export function createStarts(options: StartsOptions): Starts {
     },
   }
 }
+
+const toResume = (person: string, { lab, paused }: RunSummary): Waiting => ({
+  person,
+  lab,
+  isPaused: true,
+  ...(paused?.by === 'class' && { wasStopped: true }),
+})
 
 /** Waits until a lab answers. Returns undefined if it could not be launched, and throws if this takes too long. */
 async function answerOf(lab: KeptLab): Promise<RunSummary | undefined> {

@@ -20,6 +20,8 @@ export interface Supply extends AsyncDisposable {
   readonly kept: readonly KeptLab[]
   /** What keeps the supply from meeting the demands; null if nothing does. */
   readonly trouble: ErrorBody | null
+  /** Like `trouble`, for a class that lacks these labs. It does not learn what is wrong with the labs of others. */
+  troubleWith(labs: readonly string[]): ErrorBody | null
   /** Why this lab could not be started a moment ago. */
   failureOf(lab: string): ErrorBody | undefined
   /** How many of these labs do not fit into memory, or into the cluster's quota. */
@@ -188,6 +190,10 @@ export function createSupply(options: SupplyOptions): Supply {
     get trouble() {
       const failed = [...failures.keys()].map(failureOf).find((error) => error !== undefined)
       return failed ?? shortage ?? [...uninstalled.values()][0] ?? null
+    },
+    troubleWith(labs) {
+      const reasons = labs.map((lab) => failureOf(lab) ?? uninstalled.get(lab))
+      return reasons.find((reason) => reason) ?? (labs.length > 0 ? shortage : null)
     },
     failureOf,
     lacking(labs) {
