@@ -1,19 +1,20 @@
 /** Parsers for the arguments of `halab class`. Each throws commander's InvalidArgumentError. */
 import { InvalidArgumentError } from 'commander'
 import { ROSTER_FIELDS, type RosterRequest } from '../../../wire/class-api.ts'
+import type { DailyHours } from '../../../wire/days-api.ts'
 
 const CLOCK = /^([01]?\d|2[0-3]):([0-5]\d)$/
-const SPAN = /^\+(?=\d)(?:(\d{1,3})h)?(?:(\d{1,4})m(?:in)?)?$/
+const SPAN = /^\+(?=\d)(?:(\d{1,3})d)?(?:(\d{1,3})h)?(?:(\d{1,4})m(?:in)?)?$/
 const ISO = /^\d{4}-\d\d-\d\d[T ]\d\d:\d\d(:\d\d(\.\d+)?)?(Z|[+-]\d\d:?\d\d)?$/
 
 /**
- * Returns the ISO time for `17:00` (the next time that a clock here shows this), `+3h`, `+1h30m`, or an ISO time, which
+ * Returns the ISO time for `17:00` (the next time that a clock here shows this), `+3h`, `+1h30m`, `+14d`, or an ISO time, which
  * is local if it names no time zone.
  */
 export function endTime(text: string, now: Date): string {
   const end = clockTime(text, now) ?? laterTime(text, now) ?? isoTime(text)
   if (!end || Number.isNaN(end.getTime()))
-    throw new InvalidArgumentError('Write a time, such as 17:00, +3h or 2026-03-01T17:00.')
+    throw new InvalidArgumentError('Write a time, such as 17:00, +3h, +14d or 2026-03-01T17:00.')
   if (end <= now) throw new InvalidArgumentError('This time is over.')
   return end.toISOString()
 }
@@ -31,11 +32,22 @@ function clockTime(text: string, now: Date): Date | undefined {
 function laterTime(text: string, now: Date): Date | undefined {
   const found = SPAN.exec(text)
   if (!found) return undefined
-  const [, hours = 0, minutes = 0] = found
-  return new Date(now.getTime() + (Number(hours) * 60 + Number(minutes)) * 60_000)
+  const [, days = 0, hours = 0, minutes = 0] = found
+  return new Date(
+    now.getTime() + ((Number(days) * 24 + Number(hours)) * 60 + Number(minutes)) * 60_000,
+  )
 }
 
 const isoTime = (text: string): Date | undefined => (ISO.test(text) ? new Date(text) : undefined)
+
+/** Reads `9:00-17:00`, in the time zone of this machine. */
+export function dailyHours(text: string): DailyHours {
+  const clocks = text.split(/[-–]/)
+  const [from = '', to = ''] = clocks.map((clock) => clock.padStart(5, '0'))
+  if (clocks.length !== 2 || !clocks.every((clock) => CLOCK.test(clock)) || from === to)
+    throw new InvalidArgumentError('Write two different times, such as 09:00-17:00.')
+  return { from, to, timeZone: new Intl.DateTimeFormat().resolvedOptions().timeZone }
+}
 
 /** Adds one value of `--seat`, which takes several numbers, separated by blanks or commas. */
 export function seatNumbers(text: string, before: readonly number[] = []): readonly number[] {

@@ -1,6 +1,7 @@
 /** Changes that an instructor makes to a class. */
 import { HalabError } from '../../../lib/errors.ts'
 import type { ClassChange, ClassState } from '../../../wire/class-api.ts'
+import { moreTime } from '../../../wire/days-api.ts'
 import { returnLink } from '../../../wire/join-link.ts'
 import { connectServer } from '../../../wire/server-client.ts'
 import { clockWords } from '../../../lib/words.ts'
@@ -10,7 +11,7 @@ import { type ClassRoutes, connectClass } from './connect.ts'
 import { courseLessons, lessonsOf } from './lessons.ts'
 import { day, lasts, oneLine } from './words.ts'
 
-/** Id of a class; undefined for the one that was opened last. */
+/** Title, code or id of a class; undefined for the only open one. */
 type ClassId = string | undefined
 
 /** Changes a class, and prints what it says about the new state. */
@@ -46,27 +47,18 @@ export function extendClass(
   return act(
     id,
     io,
-    async (client) =>
-      client.post('/change', { endsAt: laterEnd(await client.state(), minutes, new Date()) }),
+    async (client) => client.post('/change', withMoreTime(await client.state(), minutes)),
     (state) => `The class “${oneLine(state.title)}” is ${lasts(state)}.`,
   )
 }
 
-/**
- * The end of the class with this many more minutes. They count from now if the class is over. Throws `no-change` for an
- * open class without an end.
- */
-export function laterEnd(
-  { endsAt, closedAt }: Pick<ClassState, 'endsAt' | 'closedAt'>,
-  minutes: number,
-  now: Date,
-): string {
-  if (endsAt === null && closedAt === null)
-    throw new HalabError('no-change', 'The class has no end time that could be moved', {
-      hint: '`halab class close` closes it.',
-    })
-  const end = closedAt === null && endsAt !== null ? Date.parse(endsAt) : 0
-  return new Date(Math.max(end, now.getTime()) + minutes * 60_000).toISOString()
+/** Throws `no-change` for the course of a learning platform that has no end. */
+function withMoreTime(state: ClassState, minutes: number): ClassChange {
+  const change = moreTime(state, minutes, Date.now())
+  if (change) return change
+  throw new HalabError('no-change', 'The class is open without an end, so it needs no more time', {
+    hint: '`halab class close` closes it.',
+  })
 }
 
 export function sendMessage(
@@ -114,9 +106,9 @@ export function closeClass(id: ClassId, io: Io): Promise<number> {
     id,
     io,
     (client) => client.post('/close'),
-    ({ title, forgetAt }) =>
+    ({ title, forgetAt, code }) =>
       `The class “${oneLine(title)}” is closed, and its labs are paused. Nothing is deleted${forgetAt === null ? '' : ` before ${day(forgetAt)}`}.
-\`halab class extend MINUTES\` opens it again.`,
+\`halab class extend MINUTES --class ${code}\` opens it again.`,
   )
 }
 

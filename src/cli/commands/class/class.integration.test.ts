@@ -86,9 +86,6 @@ test('a class is opened, shown, changed and closed, and the printed link stays v
   const back = await fixture.api('', 'POST', '/api/join/return', { code: invited.code })
   expect(back.json['person']).toMatchObject({ role: 'helper', name: 'Cleo Hill' })
 
-  const second = await halab(['class', 'open', 'Another', '--shared-user'])
-  expect(second).toMatchObject({ status: 1, stderr: expect.stringContaining('halab: class-open') })
-
   const closed = await halab(['class', 'close'])
   expect(closed.stdout).toMatch(/^The class “HA day” is closed/)
   const [listed] = await json<{ title: string; closedAt: string; id: string }[]>('ls')
@@ -102,12 +99,46 @@ test.each([
   ['an unknown class', ['show', '--class', 'nope'], '`halab class ls`'],
   ['a file that does not exist', ['open', 'X', '--roster', '/nowhere.csv'], 'ENOENT'],
   ['a file that is no class', ['import', import.meta.filename], 'JSON'],
+  ['daily hours without an end', ['open', 'X', '--hours', '9:00-17:00', '--shared-user'], '--ends'],
+  ['hours that are no times', ['hours', '9-17'], '09:00-17:00'],
   ['forget without a terminal', ['forget'], '--yes'],
   ['an option of another fault', ['fault', 'kill', 'cp-1', '--one-way'], 'one of these: unplug'],
   ['an export in two formats', ['export', '--csv', '--json'], 'name a file'],
 ])('%s is refused with status 2 and a hint', async (_, argv, hint) => {
   const { status, stderr } = await halab(['class', ...argv])
   expect({ status, stderr }).toEqual({ status: 2, stderr: expect.stringContaining(hint) })
+})
+
+test('with several open classes, a command needs the title, code or id of one', async () => {
+  const first = await json('open', 'Group A', '--shared-user')
+  const days = ['--ends', '+3d', '--hours', '9:00-17:00']
+  const second = await json('open', 'Group B', '--shared-user', ...days)
+  expect(second.hours).toMatchObject({ from: '09:00', to: '17:00' })
+  for (const argv of [['close'], ['forget', '--yes'], ['message', 'Hello'], ['export']]) {
+    const { status, stderr } = await halab(['class', ...argv])
+    expect([status, stderr]).toEqual([2, expect.stringContaining('which-class 2 classes are open')])
+    expect(stderr).toContain(`${first.code}  Group A`)
+    expect(stderr).toContain(`${second.code}  Group B`)
+  }
+  for (const name of ['group a', first.code.toLowerCase(), first.id])
+    expect((await json('show', '--class', name)).id).toBe(first.id)
+
+  // Without an end, the class would be closed a day after it was opened.
+  const longer = await json('extend', '30', '--class', 'Group A')
+  expect(Date.parse(longer.endsAt ?? '') - Date.parse(first.openedAt)).toBe(24.5 * 3_600_000)
+  const tooLate = await halab(['class', 'pause', '+2d', '--class', 'Group A'])
+  expect([tooLate.status, tooLate.stderr]).toEqual([2, expect.stringContaining('--ends')])
+  const paused = await halab(['class', 'pause', '+2d', '--ends', '+3d', '--class', 'Group A'])
+  expect(paused.stdout).toMatch(/^The class “Group A” is paused until \w{3} /)
+  expect(await json('continue', '--class', 'Group A')).not.toHaveProperty('continuesAt')
+  expect((await halab(['class', 'continue', '--class', 'Group A'])).status).toBe(1)
+  expect(await json('hours', 'none', '--class', 'Group B')).not.toHaveProperty('hours')
+
+  const twin = await json('open', 'Group A', '--shared-user')
+  const unclear = await halab(['class', 'close', '--class', 'Group A'])
+  expect(unclear.stderr).toContain('2 classes have this title')
+  for (const { code } of [twin, second]) await json('close', '--class', code)
+  expect(await json('close')).toMatchObject({ id: first.id, closedAt: expect.any(String) })
 })
 
 // This test is the last one, because it replaces the server.

@@ -5,7 +5,6 @@ import { expect, test } from 'vitest'
 import type { ClassState, RosterPreview, RosterRequest } from '../../../wire/class-api.ts'
 import { halab } from '../../testing/scripted-agent.ts'
 import { scriptedServer } from '../../testing/scripted-server.ts'
-import { laterEnd } from './change.ts'
 import { lessonsOf } from './lessons.ts'
 
 const STATE: ClassState = {
@@ -176,18 +175,6 @@ test('control characters in the text of other people do not reach the terminal',
   const { stderr } = await halab(['class', 'close'])
   expect(stderr).toContain('is here')
   expect(stderr).not.toMatch(/[\u001b\u007f-\u009f]/)
-})
-
-test('more time counts from the end, or from now if the class is over', () => {
-  const now = new Date('2026-12-23T10:00:00.000Z')
-  const end = '2026-12-23T12:00:00.000Z'
-  const later = (endsAt: string | null, closedAt: string | null = null) =>
-    laterEnd({ endsAt, closedAt }, 30, now).slice(11, 16)
-  expect(later(end)).toBe('12:30')
-  expect(later('2026-12-23T09:00:00.000Z')).toBe('10:30')
-  expect(later(end, '2026-12-23T09:30:00.000Z')).toBe('10:30')
-  expect(later(null, '2026-12-23T09:30:00.000Z')).toBe('10:30')
-  expect(() => later(null)).toThrow(expect.objectContaining({ code: 'no-change' }))
 })
 
 test('modules are replaced by their lessons, in the order in which they were named', () => {

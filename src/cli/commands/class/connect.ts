@@ -11,8 +11,8 @@ export interface ClassRoutes {
 }
 
 /**
- * Connects to the running server. Without `id`, the server takes the open class, or else the last one. Throws the errors of
- * `connectServer`; the routes throw `no-class`, or `unknown-class` for a wrong id.
+ * Connects to the running server. `id` can also be a title or a code. Without it, the server takes the only open class, or
+ * else the last one. Throws the errors of `connectServer`; the routes throw `no-class`, `which-class` or `unknown-class`.
  */
 export async function connectClass(id?: string): Promise<ClassRoutes> {
   const server = await connectServer()
@@ -22,8 +22,8 @@ export async function connectClass(id?: string): Promise<ClassRoutes> {
   }
   const explain = (error: unknown): never => {
     if (id === undefined || !isHalabError(error) || error.code !== 'no-class') throw error
-    throw new HalabError('unknown-class', `There is no class with the id ${id}`, {
-      hint: '`halab class ls` lists the classes with their ids.',
+    throw new HalabError('unknown-class', `There is no class with the title, code or id ${id}`, {
+      hint: '`halab class ls` lists the classes with their codes and ids.',
     })
   }
   return {

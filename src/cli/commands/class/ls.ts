@@ -11,9 +11,9 @@ export async function listClasses(io: Io): Promise<number> {
   if (io.json) printJson(io, classes)
   else if (classes.length === 0) note(io, 'There is no class. `halab class open TITLE` opens one.')
   else {
-    const titles = ['TITLE', 'STATE', 'LEARNERS', 'DATA DELETED ON', 'ID']
+    const titles = ['TITLE', 'CODE', 'STATE', 'LEARNERS', 'DATA DELETED ON', 'ID']
     const rows = classes.map((each) => [
-      ...[oneLine(each.title), lasts(each), String(each.learners)],
+      ...[oneLine(each.title), each.code ?? '–', lasts(each), String(each.learners)],
       ...[each.forgetAt === null ? 'no day set' : day(each.forgetAt), each.id],
     ])
     print(io, table([titles.map((title) => paint(io.stdout, 'bold', title)), ...rows]))

@@ -3,20 +3,23 @@ import { manualPage } from '../../../lib/manual.ts'
 import { HalabError, isHalabError } from '../../../lib/errors.ts'
 import { checkoutDir } from '../../../lib/paths.ts'
 import type { OpenedClass, OpenRequest, RosterPreview } from '../../../wire/class-api.ts'
+import type { DailyHours } from '../../../wire/days-api.ts'
 import { connectServer, type ServedEngine } from '../../../wire/server-client.ts'
 import type { ForCourse } from '../../parsing/course-option.ts'
 import { EXIT } from '../../exit.ts'
 import { type Io, note, paint, print, printJson } from '../../output/io.ts'
 import { qrCode } from '../../output/qr-code.ts'
 import { connectClass } from './connect.ts'
+import { explainDays } from './days.ts'
 import { courseLessons, lessonsOf } from './lessons.ts'
 import { readRoster, rosterSummary } from './roster.ts'
-import { lasts, oneLine } from './words.ts'
+import { hoursLine, lasts, oneLine } from './words.ts'
 
 export interface OpenOptions extends ForCourse {
   readonly title: string
   /** ISO time. */
   readonly ends?: string
+  readonly hours?: DailyHours
   readonly seats?: number
   /** Lessons and modules, separated by commas. */
   readonly lessons?: string
@@ -31,7 +34,7 @@ export interface OpenOptions extends ForCourse {
  * class is opened, except those of the roster.
  */
 export async function openClass(options: OpenOptions, io: Io): Promise<number> {
-  const { title, ends, seats, lessons, roster, sharedUser } = options
+  const { title, ends, hours, seats, lessons, roster, sharedUser } = options
   // A file that cannot be read must be noticed before the class is open.
   const file = roster === undefined ? undefined : await readRoster(roster)
   const server = await connectServer()
@@ -41,11 +44,15 @@ export async function openClass(options: OpenOptions, io: Io): Promise<number> {
   const request: OpenRequest = {
     title,
     ...(ends !== undefined && { endsAt: ends }),
+    ...(hours && { hours }),
     ...(seats !== undefined && { seats }),
     ...(words && { lessons: lessonsOf(await courseLessons(server), words) }),
     ...(sharedUser && { sharedUser }),
   }
-  const opened = await server.post<OpenedClass>('/api/class/open', request).catch(explainSharing)
+  const opened = await server
+    .post<OpenedClass>('/api/class/open', request)
+    .catch(explainSharing)
+    .catch(explainDays)
   if (file === undefined) {
     show(opened, io)
     return EXIT.done
@@ -107,7 +114,10 @@ function show(state: OpenedClass, io: Io): void {
   const { title, code, joinUrl } = state
   const bold = (text: string) => paint(io.stdout, 'bold', text)
   const [page = ''] = joinUrl.split('#')
-  print(io, `The class “${oneLine(title)}” is ${lasts(state)}.\n`)
+  print(
+    io,
+    [`The class “${oneLine(title)}” is ${lasts(state)}.`, ...hoursLine(state), ''].join('\n'),
+  )
   print(io, `  Address  ${bold(page)}\n  Code     ${bold(code)}\n`)
   const picture = qrCode(joinUrl, io.stdout)
   if (picture !== null) print(io, `${picture}\n`)

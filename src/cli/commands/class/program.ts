@@ -6,7 +6,8 @@ import { CLASS_INPUT } from '../../../wire/class-limits.ts'
 import { FAULTS } from '../../../wire/faults.ts'
 import { type AddCommand, adderTo, type End, HELP_COMMAND } from '../../parsing/add-command.ts'
 import { positiveNumber, wholeNumber } from '../../parsing/arguments.ts'
-import { endTime, rosterColumns, seatNumbers } from './arguments.ts'
+import { dailyHours, endTime, rosterColumns, seatNumbers } from './arguments.ts'
+import { addDays } from './days-program.ts'
 import type { OpenOptions } from './open.ts'
 import { courseOption } from '../../parsing/course-option.ts'
 import { servedEngineOption } from '../../parsing/engine-option.ts'
@@ -16,6 +17,7 @@ import { stopSignals } from '../../stop-signals.ts'
 
 const CLASS_HELP = `
 A class needs a running server on this machine (\`halab serve\`). Learners join it with a browser.
+If several classes are open, name one with --class and its title or code.
 Manual: ${manualPage('teaching')}
 Examples:
   halab class open "HA day" --ends 17:00     open a class, and print the code to join
@@ -46,13 +48,14 @@ export function addClassCommands(command: AddCommand, io: Io, end: End): void {
   addOpening(classes, io, end)
   addOverview(forClass(during), io, end)
   addMessages(forClass(during), io, end)
+  addDays(forClass(during), io, end)
   addAccess(forClass(during), io, end)
   addLabs(during, io, end)
   addFiles(adderTo(parent, 'People and results:'), io, end)
 }
 
 interface ForClass {
-  /** Id of the class. If absent, the server takes the open class, or else the last one. */
+  /** Title, code or id of the class. If absent, the server takes the only open class, or else the last one. */
   readonly class?: string
 }
 
@@ -61,16 +64,21 @@ const forClass =
   (add: AddCommand): AddCommand =>
   (words, description) =>
     add(words, description).option(
-      '--class <id>',
-      'an id from `halab class ls`; by default the open class, or else the last one',
+      '--class <class>',
+      'its title, code or id; by default the only open class, or else the last one',
     )
 
 function addOpening(add: AddCommand, io: Io, end: End): void {
   add('open <title>', 'open a class, and print the address and the code to join')
     .option(
       '--ends <time>',
-      'when the class ends: 17:00, +3h or an ISO time; by default after 24 hours',
+      'when the class ends: 17:00, +3h, +14d or an ISO time; by default after 24 hours',
       (text) => endTime(text, new Date()),
+    )
+    .option(
+      '--hours <hours>',
+      'pause labs outside these hours of each day: 09:00-17:00',
+      dailyHours,
     )
     .option(
       '--seats <n>',

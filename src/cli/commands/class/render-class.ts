@@ -4,7 +4,7 @@ import { clockWords, counted, minutesSince, spanWords } from '../../../lib/words
 import { type Io, paint } from '../../output/io.ts'
 import { table } from '../../output/table.ts'
 import { labsLine } from './labs.ts'
-import { lasts, oneLine } from './words.ts'
+import { hoursLine, lasts, oneLine } from './words.ts'
 
 const STANDINGS: Readonly<
   Record<
@@ -35,6 +35,7 @@ export function renderClass(state: ClassState, io: Io, nowMs: number, most = Inf
   const titles = ['SEAT', 'NAME', 'STATE', 'PROGRESS', 'TASKS', 'LESSON', 'NOTE'].map(bold)
   return [
     ...heading(state, bold, nowMs),
+    ...hoursLine(state),
     ...(message ? [`Message: “${oneLine(message.text)}”`] : []),
     ...[labsLine(labs)].filter((line) => line !== ''),
     ...reasons.map(({ seats: held, lab, task, code, hint }) => {

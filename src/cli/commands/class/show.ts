@@ -20,14 +20,15 @@ export async function showClass(
   io: Io,
   signal: AbortSignal,
 ): Promise<number> {
-  const read = async () => (await connectClass(id)).state()
-  let state = await read()
+  const read = async (named?: string) => (await connectClass(named)).state()
+  let state = await read(id)
   let shown = show(state, io, how)
   let isAway = false
   while (how === 'watch' && state.closedAt === null && (await pause(signal))) {
     try {
       // The server may have been restarted, and then has another key. So each round connects again.
-      state = await read()
+      // The id keeps the class the same while others are opened and closed.
+      state = await read(state.id)
       isAway = false
     } catch (error) {
       if (!isHalabError(error) || !AWAY.has(error.code)) throw error

@@ -48,8 +48,8 @@ export function addResultsCommands(command: AddCommand, io: Io, end: End): void 
     )
     .addOption(
       new Option(
-        '--class <id>',
-        'an id from `halab class ls`; by default the open class, or else the last one',
+        '--class <class>',
+        'its title, code or id; by default the only open class, or else the last one',
       ).conflicts(['from', 'roster']),
     )
     .option('--from <file>', 'the output of `halab grade --json`; repeatable', files)

@@ -19,9 +19,13 @@ export async function connectSending(whose: Whose): Promise<Pick<ServerClient, '
       throw new HalabError('no-class', error.message, {
         hint: 'Open one with `halab class open "TITLE"`, or add --mine for your own results.',
       })
-    throw new HalabError('unknown-class', `There is no class with the id ${whose.class}`, {
-      hint: '`halab class ls` lists the classes with their ids.',
-    })
+    throw new HalabError(
+      'unknown-class',
+      `There is no class with the title, code or id ${whose.class}`,
+      {
+        hint: '`halab class ls` lists the classes with their codes and ids.',
+      },
+    )
   }
   return {
     get: <T>(path: string) => server.get<T>(at(path)).catch(explain),
@@ -31,6 +35,10 @@ export async function connectSending(whose: Whose): Promise<Pick<ServerClient, '
 
 /** A command for the same results, to be shown as the next step: `halab send retry --mine`. */
 export function commandFor(words: string, { class: id, mine }: Whose): string {
-  const option = mine ? ' --mine' : id === undefined ? '' : ` --class ${id}`
+  const option = mine ? ' --mine' : id === undefined ? '' : ` --class ${quoted(id)}`
   return `\`halab send ${words}${option}\``
 }
+
+/** A title may have blanks and other signs that a shell would read. */
+const quoted = (word: string): string =>
+  /^[\w-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`

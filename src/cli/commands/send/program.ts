@@ -43,8 +43,8 @@ export function addSendCommands(command: AddCommand, io: Io, end: End): void {
 const withWhose = (command: Command) =>
   command
     .option(
-      '--class <id>',
-      'an id from `halab class ls`; by default the open class, or else the last one',
+      '--class <class>',
+      'its title, code or id; by default the only open class, or else the last one',
     )
     .addOption(new Option('--mine', 'your own results, not those of a class').conflicts('class'))
 

@@ -57,7 +57,8 @@ export async function join(options: JoinOptions, io: Io, signal: AbortSignal): P
 }
 
 function greet({ seat: { person, state }, joined }: OpenSeat, io: Io): void {
-  const title = state ? ` of “${oneLine(state.title)}”` : ''
+  const known = state?.title ?? joined?.title
+  const title = known ? ` of “${oneLine(known)}”` : ''
   const name = paint(io.stderr, 'bold', oneLine(person?.name ?? ''))
   note(io, `You are ${name}, seat ${person?.seat}${title}.`)
   if (state?.closedAt) note(io, NEWS.ended)
