@@ -109,6 +109,7 @@ test('a class from its opening to the export of its results', async ({
   const ann = await device(joinPage)
   const annsCode = await test.step('a learner joins, and passes a task', async () => {
     await ann.getByLabel('Class code').fill(classCode)
+    await ann.getByRole('button', { name: 'Continue' }).click()
     const code = await join(ann, 'Ann')
     await expect.poll(labsReady).toBeGreaterThan(0)
     await takeLab(ann)
@@ -181,7 +182,7 @@ test('a class from its opening to the export of its results', async ({
     await page.getByRole('menuitem', { name: 'Close the class' }).click()
     await dialog.getByRole('button', { name: 'Close the class' }).click()
     for (const learner of [ann, ben])
-      await expect(learner.locator('.head-state')).toHaveText('paused: the class has ended')
+      await expect(learner.locator('.head-state')).toHaveText('paused by the class')
     await ben.getByRole('button', { name: 'Resume' }).click()
     await expect(ben.getByText('Your instructor can give you more time.')).toBeVisible()
     await ben.context().close()
@@ -191,7 +192,7 @@ test('a class from its opening to the export of its results', async ({
   await test.step('a learner comes back after the end, and finds the best result', async () => {
     const later = await device(joinPage)
     await comeBack(later, annsCode)
-    await expect(later.locator('.head-state')).toHaveText('paused: the class has ended')
+    await expect(later.locator('.head-state')).toHaveText('paused by the class')
     await later.getByRole('link', { name: /^My progress/ }).click()
     await expect(later.getByText(/^Lab: 1 of 3 points/)).toBeVisible()
     await later.context().close()

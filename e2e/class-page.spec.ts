@@ -281,7 +281,7 @@ test('an instructor opens a class, helps, watches with consent, and closes it', 
   const download = page.waitForEvent('download')
   await page.getByRole('menuitem', { name: 'Export the results (CSV)' }).click()
   expect((await download).suggestedFilename()).toMatch(/results\.csv$/)
-  await page.getByRole('link', { name: 'Open another class' }).click()
+  await page.getByRole('link', { name: 'All classes' }).click()
   await page.locator('.older').getByRole('link', { name: 'HA <b>day</b>' }).click()
   await menu.click()
   await page.getByRole('menuitem', { name: 'Delete all data' }).click()

@@ -30,7 +30,7 @@ export class FakeClass {
       if (request.method() === 'POST') this.asked.push(`${path} ${request.postData() ?? ''}`)
       return route.fulfill({ json: this.#state })
     })
-    await page.routeWebSocket('**/ws/class', (socket) => {
+    await page.routeWebSocket(/\/ws\/class(\?|$)/, (socket) => {
       this.#pages.add(socket)
       socket.onClose(() => this.#pages.delete(socket))
       socket.send(JSON.stringify(this.#state))

@@ -1,6 +1,7 @@
 /** The menu with the actions on the whole class that are not needed all the time. */
 import { openMenu, type MenuItem } from '../elements/menu.ts'
 import { openInviteDialog } from './code-dialogs.ts'
+import { openPauseDialog } from './days/pause-dialog.ts'
 import type { Desk } from './desk.ts'
 import { openCloseDialog, openForgetDialog } from './end-dialogs.ts'
 import { openFaultDialog } from './fault-dialog.ts'
@@ -17,6 +18,7 @@ export function openClassMenu(desk: Desk, anchor: HTMLElement) {
     roster: { label: 'Upload a roster', action: () => openRosterDialog(desk) },
     labs: { label: 'Start labs in advance', action: () => openLabsDialog(desk) },
     fault: { label: 'Inject a fault into all labs', action: () => openFaultDialog(desk) },
+    pause: { label: 'Pause until…', action: () => openPauseDialog(desk) },
     settings: { label: 'Class settings', action: () => openSettingsDialog(desk) },
     results: { label: 'Export the results (CSV)', action: () => exportClass(state.id, 'csv') },
     gradebook: { label: 'Export to a gradebook', action: () => openGradebookDialog(desk) },

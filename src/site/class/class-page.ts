@@ -1,6 +1,6 @@
 /**
- * The class page, for the owner, instructors and helpers. It shows a class or, to the owner without an open class, a form
- * to open one.
+ * The class page, for the owner, instructors and helpers. It shows one class. The owner can also see all classes,
+ * with a form to open another.
  */
 import { type ErrorBody, errorBody } from '../../lib/errors.ts'
 import type { ClassListing, ClassState } from '../../wire/class-api.ts'
@@ -51,16 +51,17 @@ class ClassPage extends HTMLElement {
     this.#scene.abort()
   }
 
-  /** Shows the class in the page's address, or else the open class. The owner may have none. */
+  /** Shows the class in the page's address, or else the only open one. Otherwise the owner chooses. */
   async #enter(person: PersonSummary) {
-    const wanted = new URLSearchParams(location.search).get('class')
+    const query = new URLSearchParams(location.search)
+    const wanted = query.get('class')
     if (person.role !== 'owner' || wanted !== null) return this.#showClass(person, wanted)
     const signal = this.#begin()
     try {
       const classes = await get<readonly ClassListing[]>('/classes')
-      const open = classes.find(({ closedAt, isLms }) => closedAt === null && !isLms)
+      const [open, another] = classes.filter(({ closedAt, isLms }) => closedAt === null && !isLms)
       if (signal.aborted) return
-      if (open) return this.#showClass(person, open.id)
+      if (open && !another && !query.has('all')) return this.#showClass(person, open.id)
       update({ classTitle: classes[0]?.title ?? null })
       const opened = ({ id }: ClassState) => this.#showClass(person, id)
       this.replaceChildren(openingForm(this.#course, classes, opened))
@@ -71,11 +72,12 @@ class ClassPage extends HTMLElement {
 
   #showClass(person: PersonSummary, id: string | null) {
     const signal = this.#begin()
-    const arrived = ({ title, closedAt, id: shown }: ClassState) => {
+    const arrived = ({ title, id: shown }: ClassState) => {
       if (labState().classTitle !== title) update({ classTitle: title })
-      // The owner finds a closed class under its own address, because `/class/` is for the next one.
+      // With the class in its address, this page and its projector keep it when others are opened.
       const address = new URL(location.href)
-      if (closedAt === null || person.role !== 'owner' || address.searchParams.has('class')) return
+      if (address.searchParams.has('class')) return
+      address.searchParams.delete('all')
       address.searchParams.set('class', shown)
       history.replaceState(history.state, '', address)
     }
@@ -84,8 +86,9 @@ class ClassPage extends HTMLElement {
     this.replaceChildren(classScene(options, signal))
   }
 
-  #refuse({ code, message }: ErrorBody) {
+  #refuse({ code, message, hint }: ErrorBody) {
     if (code === 'no-session') update({ session: 'none', person: null })
+    else if (code === 'forbidden' && hint) this.#say(`${message}. ${hint}`)
     else this.#say(code === 'no-class' ? 'This class does not exist any more.' : message)
   }
 

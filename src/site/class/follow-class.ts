@@ -15,9 +15,6 @@ interface ClassListener {
 /** The state changes whenever somebody passes a task, types after a pause or leaves, so a class is rarely silent. */
 const SILENCE_MS = 30_000
 
-/** How often a page asks for an open class that its socket does not report. */
-const ASK_MS = 3_000
-
 /** Errors after which asking again is pointless. Others mean that the server cannot be reached, or is restarting. */
 const FINAL: ReadonlySet<string> = new Set(['no-class', 'no-session', 'forbidden'])
 
@@ -25,17 +22,22 @@ const FINAL: ReadonlySet<string> = new Set(['no-class', 'no-session', 'forbidden
 export function followClass(id: string | null, listener: ClassListener, signal: AbortSignal) {
   const over = new AbortController()
   signal.addEventListener('abort', () => over.abort())
-  const query = id === null ? '' : `?class=${encodeURIComponent(id)}`
-  /** Ids of the class that the socket reports, and of the one that is shown if that is a course of a platform. */
-  let fed: string | undefined
-  let course: string | undefined
+  const queryFor = (named: string | null) =>
+    named === null ? '' : `?class=${encodeURIComponent(named)}`
+  /** Once a class is shown, it stays, also if this browser comes into another one. */
+  let shown = id
+  const take = (state: ClassState) => {
+    shown ??= state.id
+    if (state.id === shown) listener.state(state)
+    else void ask()
+  }
   /** Browsers do not say why a socket was refused or closed. This request does. */
   const ask = async () => {
     try {
-      const state = await get<ClassState>(`/class${query}`)
+      const state = await get<ClassState>(`/class${queryFor(shown)}`)
       if (over.signal.aborted) return
+      shown = state.id
       listener.state(state)
-      if (state.isLms) course = state.id
     } catch (error) {
       const body = errorBody(error)
       if (over.signal.aborted || !FINAL.has(body.code)) return
@@ -44,22 +46,13 @@ export function followClass(id: string | null, listener: ClassListener, signal: 
     }
   }
   void ask()
-  // A course of a learning platform may be open beside the class of the owner's socket.
-  const again = setInterval(() => {
-    if (course !== undefined && course !== fed) void ask()
-  }, ASK_MS)
-  over.signal.addEventListener('abort', () => clearInterval(again))
   const feed = {
     silenceMs: SILENCE_MS,
-    state: (state: ClassState) => {
-      fed = state.id
-      // The socket is that of the open class. The owner may look at an older one.
-      if (id === null || state.id === id) listener.state(state)
-    },
+    state: take,
     live: (isLive: boolean) => {
       listener.link(isLive ? 'open' : 'lost')
       if (!isLive) void ask()
     },
   }
-  void followState<ClassState>('/ws/class', feed, over.signal)
+  void followState<ClassState>(`/ws/class${queryFor(id)}`, feed, over.signal)
 }

@@ -1,4 +1,4 @@
-/** What the owner sees without an open class: a form to open one, and older classes whose data still exists. */
+/** What the owner sees before choosing a class: the classes whose data still exists, and a form to open another. */
 import { errorBody } from '../../lib/errors.ts'
 import type { ClassListing, ClassState, OpenRequest } from '../../wire/class-api.ts'
 import { CLASS_INPUT } from '../../wire/class-limits.ts'
@@ -8,6 +8,8 @@ import { errorBlock } from '../elements/error-block.ts'
 import { post } from '../lab-state/api.ts'
 import type { CourseOutline } from '../progress/outline.ts'
 import { day } from '../progress/words.ts'
+import { hoursFields } from './days/hours-fields.ts'
+import { classTimeWords } from './days/time-words.ts'
 import { choice, field, timeInput, timeOf } from './fields.ts'
 import { lessonChoice } from './lesson-choice.ts'
 import { deletionWords } from './notice-words.ts'
@@ -15,11 +17,13 @@ import { seatsInput, titleInput } from './opening-fields.ts'
 
 export function openingForm(
   course: CourseOutline,
-  older: readonly ClassListing[],
+  classes: readonly ClassListing[],
   opened: (state: ClassState) => void,
 ): HTMLElement {
+  const open = classes.filter(({ isLms, closedAt }) => !isLms && closedAt === null)
   const title = titleInput()
   const end = timeInput(null)
+  const hours = hoursFields(undefined)
   const seats = seatsInput(CLASS_INPUT.defaultSeats)
   const lessons = lessonChoice(course, [])
   const shared = el('input', { type: 'checkbox' })
@@ -33,13 +37,14 @@ export function openingForm(
   const form = el(
     'form',
     { class: 'opening-form' },
-    el('h2', {}, 'Open a class'),
+    el('h2', {}, open.length > 0 ? 'Open another class' : 'Open a class'),
     field('Title', title, 'Learners see it when they join.'),
     field(
       'End',
       end,
-      'Labs are then paused, not deleted. You can give more time whenever you want.',
+      'Labs are then paused, not deleted. You can give more time whenever you want. Without an end, the class closes after a day.',
     ),
+    hours.element,
     field('Seats', seats, 'How many learners can join.'),
     lessons.element,
     error,
@@ -50,11 +55,13 @@ export function openingForm(
     send.disabled = true
     error.hidden = true
     const endsAt = timeOf(end)
+    const daily = hours.chosen()
     const request: OpenRequest = {
       title: title.value.trim(),
       seats: Number(seats.value),
       lessons: lessons.chosen(),
       ...(endsAt !== null && { endsAt }),
+      ...(daily && { hours: daily }),
       ...(shared.checked && { sharedUser: true }),
     }
     try {
@@ -73,16 +80,16 @@ export function openingForm(
     event.preventDefault()
     void submit()
   })
-  const courses = older.filter(({ isLms }) => isLms)
-  const earlier = older.filter(({ isLms }) => !isLms)
+  const courses = classes.filter(({ isLms }) => isLms)
+  const earlier = classes.filter(({ isLms, closedAt }) => !isLms && closedAt !== null)
   const beside = el(
     'div',
     {},
-    howItWorks(),
+    open.length > 0 ? listed('Open classes', open) : howItWorks(),
     courses.length > 0 && listed('Courses of learning platforms', courses),
     earlier.length > 0 && listed('Earlier classes', earlier),
   )
-  return el('div', { class: 'opening' }, form, beside)
+  return el('div', { class: 'opening' }, ...(open.length > 0 ? [beside, form] : [form, beside]))
 }
 
 function howItWorks(): HTMLElement {
@@ -106,15 +113,18 @@ function howItWorks(): HTMLElement {
   )
 }
 
-function listed(heading: string, older: readonly ClassListing[]): HTMLElement {
-  const rows = older.map(({ id, title, openedAt, forgetAt, learners }) =>
-    el(
+function listed(heading: string, classes: readonly ClassListing[]): HTMLElement {
+  const rows = classes.map((each) => {
+    const { id, title, code, openedAt, closedAt, forgetAt, learners } = each
+    const isOpen = closedAt === null && !each.isLms
+    const facts = [isOpen && code, day(openedAt), counted(learners, 'learner')]
+    return el(
       'li',
       {},
       el('a', { href: `/class/?class=${encodeURIComponent(id)}` }, title),
-      el('p', {}, `${day(openedAt)} · ${counted(learners, 'learner')}`),
-      el('p', {}, deletionWords(forgetAt)),
-    ),
-  )
+      el('p', {}, facts.filter(Boolean).join(' · ')),
+      el('p', {}, isOpen ? classTimeWords(each, Date.now()) : deletionWords(forgetAt)),
+    )
+  })
   return el('section', { class: 'older' }, el('h2', {}, heading), el('ul', {}, ...rows))
 }

@@ -31,6 +31,7 @@ export function projector(course: CourseOutline): Projector {
     el('p', {}, 'with the code'),
     code,
   )
+  const timeName = el('dt')
   const closed = el('p', { class: 'projector-closed' })
   let drawn = ''
 
@@ -54,21 +55,23 @@ export function projector(course: CourseOutline): Projector {
           'dl',
           {},
           el('div', {}, el('dt', {}, 'Done'), facts.done),
-          el('div', {}, el('dt', {}, 'Time left'), facts.time),
+          el('div', {}, timeName, facts.time),
           el('div', {}, el('dt', {}, 'Waiting for help'), facts.queue),
         ),
       ),
     ),
     show(state) {
-      const { joinUrl, seats, endsAt, closedAt, isLocked } = state
+      const { joinUrl, seats, endsAt, closedAt, isLocked, continuesAt, pausesAt } = state
       const now = Date.now()
       setText(title, state.title)
       setText(lesson, lessonTitle(course, state.lesson) || 'We begin soon')
       const done = doneWithLesson(state, course)
       setText(facts.done, done === null ? '–' : `${done} of ${seats.length}`)
       facts.done.parentElement?.toggleAttribute('hidden', done === null)
-      setText(facts.time, timeWords(endsAt, now))
-      facts.time.parentElement?.toggleAttribute('hidden', endsAt === null)
+      const time = continuesAt ? clockWords(continuesAt, now) : timeWords(pausesAt ?? endsAt, now)
+      setText(timeName, continuesAt ? 'The class continues' : 'Time left')
+      setText(facts.time, time)
+      facts.time.parentElement?.toggleAttribute('hidden', time === '')
       setText(facts.queue, String(waitingForHelp(seats).length))
       const isOpen = closedAt === null && !isLocked && !state.isLms
       join.hidden = picture.hidden = !isOpen

@@ -48,6 +48,7 @@ export type ClassAction =
   | 'roster'
   | 'labs'
   | 'fault'
+  | 'pause'
   | 'settings'
   | 'results'
   | 'gradebook'
@@ -63,5 +64,5 @@ export function classActions(
   if (role !== 'owner' && role !== 'instructor') return []
   const exports = ['results', 'gradebook', 'export'] as const
   if (closedAt !== null) return ['settings', ...exports, 'forget']
-  return ['invite', 'roster', 'labs', 'fault', 'settings', ...exports, 'close', 'forget']
+  return ['invite', 'roster', 'labs', 'fault', 'pause', 'settings', ...exports, 'close', 'forget']
 }

@@ -1,5 +1,6 @@
 /** Changes a class that is open, or opens a closed one again by giving it a later end. */
 import type { ClassChange } from '../../wire/class-api.ts'
+import { hoursFields } from './days/hours-fields.ts'
 import type { Desk } from './desk.ts'
 import { openDialog } from './dialog.ts'
 import { field, timeInput, timeOf } from './fields.ts'
@@ -10,6 +11,8 @@ export function openSettingsDialog(desk: Desk) {
   const before = desk.state()
   const title = titleInput(before.title)
   const end = timeInput(before.endsAt)
+  const hours = hoursFields(before.hours)
+  const shownHours = JSON.stringify(hours.chosen())
   const seats = seatsInput(before.seatLimit)
   const forget = timeInput(before.forgetAt)
   forget.required = !before.isLms
@@ -23,6 +26,7 @@ export function openSettingsDialog(desk: Desk) {
     content: [
       field('Title', title),
       field('End', end, endNote),
+      hours.element,
       field('Seats', seats),
       field(
         'Delete all data',
@@ -38,6 +42,7 @@ export function openSettingsDialog(desk: Desk) {
       const after: ClassChange = {
         ...(title.value.trim() !== before.title && { title: title.value.trim() }),
         ...(!isSameMinute(endsAt, before.endsAt) && { endsAt }),
+        ...(JSON.stringify(hours.chosen()) !== shownHours && { hours: hours.chosen() }),
         ...(Number(seats.value) !== before.seatLimit && { seats: Number(seats.value) }),
         ...(!isSameMinute(forgetAt, before.forgetAt) && { forgetAt }),
         ...(String(lessons.chosen()) !== String(before.lessons) && { lessons: lessons.chosen() }),

@@ -105,7 +105,7 @@ function stateWords(state: LabState): string {
     case 'paused':
       if (run.paused?.by === 'pool') return 'waking up…'
       if (woken !== null) return `resuming: ${alone(woken)}`
-      if (run.paused?.by === 'class') return 'paused: the class has ended'
+      if (run.paused?.by === 'class') return 'paused by the class'
       return run.paused?.by === 'idle'
         ? `paused: ${alone(run.paused.awayMs)}`
         : 'paused: all its processes are stopped'

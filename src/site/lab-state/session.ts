@@ -37,7 +37,10 @@ function stateAfter(error: unknown): OpenedSession['session'] {
 }
 
 async function exchange(token: string): Promise<SessionSummary | null> {
-  return post<SessionSummary>('/session', { token }).catch(() => null)
+  return post<SessionSummary>('/session', { token }).catch(() => {
+    import('../seat/used-link.ts').catch(() => null)
+    return null
+  })
 }
 
 function tokenFromFragment(): string | null {

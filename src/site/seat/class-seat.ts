@@ -1,6 +1,6 @@
 /**
- * The learner's place in a class, in the header: time left, asking for help, and what the instructor sends. Loaded only
- * for people who have a seat.
+ * The learner's place in a class, in the header: class and name, time left, asking for help, and what the instructor
+ * sends. Loaded only for people who have a seat.
  */
 import { errorBody } from '../../lib/errors.ts'
 import type { SeatState } from '../../wire/class-api.ts'
@@ -20,6 +20,7 @@ const CLOCK_MS = 10_000
 class ClassSeat extends HTMLElement {
   #abort: AbortController | undefined
   #state: SeatState | undefined
+  readonly #who = el('a', { class: 'seat-who', href: '/join/', hidden: true })
   readonly #time = el('span', { class: 'seat-time' })
   readonly #error = el('div', { class: 'seat-error', role: 'alert', hidden: true })
   readonly #help = askForHelp((action) => this.#act(action))
@@ -29,7 +30,7 @@ class ClassSeat extends HTMLElement {
     if (this.#abort) return
     this.#abort = new AbortController()
     const { signal } = this.#abort
-    this.append(this.#time, this.#help.element, this.#notices.element, this.#error)
+    this.append(this.#who, this.#time, this.#help.element, this.#notices.element, this.#error)
     void followState<SeatState>('/ws/seat', { state: (state) => this.#show(state) }, signal)
     const clock = setInterval(() => this.#tick(), CLOCK_MS)
     signal.addEventListener('abort', () => clearInterval(clock))
@@ -42,6 +43,10 @@ class ClassSeat extends HTMLElement {
 
   #show(state: SeatState) {
     this.#state = state
+    const { name, seat, title } = state
+    this.#who.hidden = false
+    this.#who.title = `You are ${name}, seat ${seat}, in “${title}”`
+    this.#who.replaceChildren(el('strong', {}, name), ' ', el('span', {}, title))
     this.#help.render(state)
     this.#notices.render(state)
     this.#tick()
@@ -50,7 +55,7 @@ class ClassSeat extends HTMLElement {
   #tick() {
     const left = this.#state && timeLeft(this.#state, Date.now())
     setText(this.#time, left?.words ?? '')
-    setAttributes(this.#time, { 'data-short': left?.isShort ?? false })
+    setAttributes(this.#time, { 'data-short': left?.isShort ?? false, 'data-pause': left?.pause })
     this.#notices.time(left ?? null)
   }
 

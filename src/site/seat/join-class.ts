@@ -1,92 +1,147 @@
 /** The page on which people join a class: with its code and a name of their choice, or with a return code. */
 import { errorBody } from '../../lib/errors.ts'
 import type { JoinInfo, Joined, SeatState } from '../../wire/class-api.ts'
-import { readJoinLink, returnLink } from '../../wire/join-link.ts'
+import { CLASS_INPUT } from '../../wire/class-limits.ts'
+import { readCode, readJoinLink, returnLink } from '../../wire/join-link.ts'
+import type { ClassPreview, HeldSeat } from '../../wire/joining-api.ts'
 import type { SessionSummary } from '../../wire/server-api.ts'
 import { button, el } from '../elements/dom.ts'
-import { errorBlock } from '../elements/error-block.ts'
 import { get, post, remove, replace } from '../lab-state/api.ts'
 import { lessonWithId } from '../lab-state/course-lessons.ts'
-import { joinForm, returnForm } from './join-forms.ts'
+import { heldSeats } from './held-seats.ts'
+import { codeForm, joinForm, noEntry, returnForm } from './join-forms.ts'
+import { showRefusal } from './join-parts.ts'
 import { welcome } from './welcome.ts'
 
 const HOME = '/'
 
+/** The next page is loaded anew, because the router would keep the session, progress and labs of the earlier seat. */
+const forgetSeat = () =>
+  document.addEventListener('astro:before-preparation', (event) => event.preventDefault())
+
 class JoinClass extends HTMLElement {
-  readonly #error = el('div', { class: 'error-box', role: 'alert', hidden: true })
-  readonly #place = el('div')
+  #abort: AbortController | undefined
+  #info: JoinInfo = { open: true, asks: 'name' }
 
   connectedCallback() {
-    this.replaceChildren(this.#place, this.#error)
-    void this.#try(() => this.#open())
+    this.#abort = new AbortController()
+    // A link that is opened while this page is shown changes only the fragment. So does the link that skips the header.
+    const onHash = () => location.hash !== '#_top' && void this.#start()
+    window.addEventListener('hashchange', onHash, { signal: this.#abort.signal })
+    void this.#start()
   }
 
-  async #open() {
-    const link = readJoinLink(location.hash)
+  disconnectedCallback() {
+    this.#abort?.abort()
+  }
+
+  async #start(link = readJoinLink(location.hash)) {
     // The code must not stay in the browser's history, where the next user of the computer would find it.
     history.replaceState(history.state, '', location.pathname)
-    if (link?.kind === 'return') return this.#comeBack(link.code)
-    const session = await get<SessionSummary>('/session').catch(() => null)
-    if (session?.person.role === 'learner') {
-      const seat = await get<SeatState>('/seat').catch(() => null)
-      if (seat)
-        return this.#welcome({ person: session.person, returnCode: null, lesson: seat.lesson })
+    try {
+      if (!link && (await this.#showSeat())) return
+      this.#info = await get<JoinInfo>('/join')
+    } catch (error) {
+      const again = button('Try again', 'btn big', () => void this.#start(link))
+      const box = el('section', { class: 'join-box' }, again)
+      this.replaceChildren(box)
+      return showRefusal(box, errorBody(error))
     }
-    this.#ask(await get<JoinInfo>('/join'), link?.code ?? '')
+    if (!link) return this.#show(this.#info.open ? this.#codeForm() : noEntry(undefined))
+    const { kind, code } = link
+    await (kind === 'join' ? this.#look(code) : this.#comeBack(code)).catch((error: unknown) => {
+      this.#show(this.#codeForm(kind === 'join' ? code : ''), kind === 'join' ? '' : code)
+      const form = this.querySelector<HTMLElement>(kind === 'join' ? 'form' : '.join-return')
+      showRefusal(form ?? this, errorBody(error))
+    })
   }
 
-  #ask(info: JoinInfo, code: string) {
-    const join = joinForm(info, code, (request) =>
-      this.#try(async () => this.#welcome(await post<Joined>('/join', request))),
+  #codeForm(code = '') {
+    return codeForm(code, (typed) => this.#look(typed))
+  }
+
+  /** Shows one step of joining, with the other ways into a class below it. */
+  #show(step: HTMLElement, returnCode = '') {
+    const back = returnForm(returnCode, (typed) => this.#comeBack(typed))
+    const seats = heldSeats(this.#info.seats ?? [], (seat) => this.#switch(seat))
+    this.replaceChildren(step, back, ...seats)
+    step.querySelector<HTMLElement>('input, [tabindex]')?.focus()
+  }
+
+  /** Finds the class of a code, and asks what that class wants to know. */
+  async #look(code: string) {
+    if (readCode(code).length === CLASS_INPUT.returnCodeLetters) return this.#comeBack(code)
+    const preview = await post<ClassPreview>('/join/class', { code })
+    const { seats = [] } = this.#info
+    const learners = seats.filter(({ role }) => role === 'learner')
+    const held = learners.find(({ classId }) => classId === preview.id)
+    if (held) return this.#switch(held)
+    if (preview.isLocked) return this.#show(noEntry(preview.title))
+    const earlier = learners.find(({ isCurrent }) => isCurrent)
+    this.#show(
+      joinForm(preview, earlier, async (request) =>
+        this.#enter(await post<Joined>('/join', { code, ...request })),
+      ),
     )
-    const back = returnForm((typed) => this.#try(() => this.#comeBack(typed)))
-    this.#place.replaceChildren(join, back)
-    const empty = [...join.querySelectorAll('input')].find(({ value }) => value === '')
-    empty?.focus()
   }
 
   async #comeBack(code: string) {
-    const joined = await post<Joined>('/join/return', { code })
-    if (joined.person.role === 'learner') await this.#welcome(joined)
-    else location.assign('/class/')
+    await this.#enter(await post<Joined>('/join/return', { code }))
   }
 
-  async #welcome({ person, returnCode, lesson }: Joined) {
+  async #switch({ classId, isCurrent }: HeldSeat) {
+    if (isCurrent && (await this.#showSeat())) return
+    await this.#enter(await post<Joined>('/join/switch', { classId }))
+  }
+
+  async #enter(joined: Joined) {
+    if (joined.person.role !== 'learner') return location.assign('/class/')
+    if (this.#info.seats) forgetSeat()
+    await this.#welcome(joined)
+  }
+
+  /** Shows the learner's present seat. Returns false if this browser has none. */
+  async #showSeat(): Promise<boolean> {
+    const session = await get<SessionSummary>('/session').catch(() => null)
+    if (session?.person.role !== 'learner') return false
+    const seat = await get<SeatState>('/seat').catch(() => null)
+    if (!seat) return false
+    const { lesson, title } = seat
+    await this.#welcome({ person: session.person, returnCode: null, lesson, title })
+    return true
+  }
+
+  async #welcome(joined: Joined) {
+    const { person, returnCode, lesson, title } = joined
     const found = lesson === null ? undefined : await lessonWithId(lesson)
-    this.#place.replaceChildren(
+    // The return code is shown only once, so no failure may keep it from the page.
+    this.#info = await get<JoinInfo>('/join').catch(() => this.#info)
+    const { seats = [] } = this.#info
+    const others = seats.filter(({ isCurrent }) => !isCurrent)
+    this.replaceChildren(
       ...welcome({
         person,
+        title,
+        hasEnded: seats.some(({ isCurrent, hasEnded }) => isCurrent && hasEnded),
         next: found ?? { href: HOME, title: 'the course' },
         codes:
           returnCode === null
             ? null
             : { code: returnCode, link: returnLink(location.origin, returnCode) },
-        rename: (name) =>
-          this.#try(async () => {
-            const seat = await replace<SeatState>('/seat/name', { name })
-            await this.#welcome({ person: { ...person, name: seat.name }, returnCode, lesson })
-          }),
-        leave: () =>
-          this.#try(async () => {
-            await remove('/seat')
-            await this.#open()
-          }),
+        another: () => this.#show(this.#codeForm()),
+        rename: async (name) => {
+          const seat = await replace<SeatState>('/seat/name', { name })
+          await this.#welcome({ ...joined, person: { ...person, name: seat.name } })
+        },
+        leave: async () => {
+          await remove('/seat')
+          forgetSeat()
+          await this.#start()
+        },
       }),
+      ...heldSeats(others, (seat) => this.#switch(seat)),
     )
-    this.#place.querySelector('h2')?.focus()
-  }
-
-  /** Runs an action, and shows its error below the form, which stays as it was filled in. */
-  async #try(action: () => void | Promise<void>) {
-    this.#error.hidden = true
-    try {
-      await action()
-    } catch (error) {
-      const again = button('Try again', 'btn', () => void this.#try(() => this.#open()))
-      const isEmpty = this.#place.childElementCount === 0
-      this.#error.replaceChildren(errorBlock(errorBody(error)), ...(isEmpty ? [again] : []))
-      this.#error.hidden = false
-    }
+    this.querySelector('h2')?.focus()
   }
 }
 

@@ -1,38 +1,59 @@
-/** The two forms of the join page. */
-import type { JoinInfo, JoinRequest } from '../../wire/class-api.ts'
+/** The forms of the join page: for the class's code, for what that class asks, and for a return code. */
+import type { JoinRequest } from '../../wire/class-api.ts'
 import { CLASS_INPUT } from '../../wire/class-limits.ts'
+import type { ClassPreview, HeldSeat } from '../../wire/joining-api.ts'
 import { el } from '../elements/dom.ts'
+import { day } from '../progress/words.ts'
+import { seatWords } from './held-seats.ts'
+import { field, onSubmit } from './join-parts.ts'
 
 const CODE_FIELD = {
+  name: 'code',
   autocomplete: 'off',
   autocapitalize: 'characters',
   spellcheck: 'false',
   required: true,
 }
 
+export function codeForm(value: string, submit: (code: string) => Promise<void>): HTMLElement {
+  const form = el(
+    'form',
+    { class: 'join-box' },
+    ...field('join-code', 'Class code', { ...CODE_FIELD, value }),
+    el('button', { type: 'submit', class: 'btn primary big' }, 'Continue'),
+  )
+  onSubmit(form, (read) => submit(read('code')))
+  return form
+}
+
+export function noEntry(title: string | undefined): HTMLElement {
+  return el(
+    'section',
+    { class: 'join-box' },
+    el(
+      'h2',
+      { tabindex: '-1' },
+      title
+        ? `New learners cannot join “${title}” any more`
+        : 'New learners cannot join a class here now',
+    ),
+    el('p', {}, 'Ask your instructor. If you have joined before, use your return code.'),
+  )
+}
+
+/** `earlier` is the seat that this browser has in another class. */
 export function joinForm(
-  { open, asks }: JoinInfo,
-  code: string,
-  submit: (request: JoinRequest) => Promise<void>,
+  preview: ClassPreview,
+  earlier: HeldSeat | undefined,
+  submit: (request: Omit<JoinRequest, 'code'>) => Promise<void>,
 ): HTMLElement {
-  if (!open)
-    return el(
-      'section',
-      { class: 'join-box' },
-      el('h2', {}, 'New learners cannot join a class here now'),
-      el('p', {}, 'Ask your instructor. If you have joined before, use your return code.'),
-    )
-  const codeField = el('input', { id: 'join-code', name: 'code', value: code, ...CODE_FIELD })
+  const { asks, title } = preview
   const who =
     asks === 'identifier'
       ? field(
           'join-identifier',
           'Your e-mail address, number or login, as your school or company writes it',
-          {
-            name: 'identifier',
-            autocomplete: 'email',
-            required: true,
-          },
+          { name: 'identifier', autocomplete: 'email', required: true },
         )
       : null
   const name = field(
@@ -50,16 +71,15 @@ export function joinForm(
   const form = el(
     'form',
     { class: 'join-box' },
-    el('label', { for: 'join-code' }, 'Class code'),
-    codeField,
+    el('h2', {}, title ? `Join “${title}”` : 'Join the class'),
+    earlier && el('p', {}, `You are ${seatWords(earlier)}. You keep that seat and its results.`),
     ...(who ?? []),
     ...name,
-    el('p', { class: 'join-fine' }, PRIVACY[asks]),
+    el('p', { class: 'join-fine' }, privacyWords(preview)),
     el('button', { type: 'submit', class: 'btn primary big' }, 'Join'),
   )
   onSubmit(form, (value) =>
     submit({
-      code: value('code'),
       ...(value('name') && { name: value('name') }),
       ...(asks === 'identifier' && { identifier: value('identifier') }),
     }),
@@ -67,51 +87,28 @@ export function joinForm(
   return form
 }
 
-const PRIVACY: Readonly<Record<JoinInfo['asks'], string>> = {
-  name: 'Instructors and helpers see your progress. Your name, answers and recorded labs are deleted some days after the class.',
-  identifier:
-    'Instructors and helpers see your name and your progress. Only instructors see your e-mail address, number or login. Everything is deleted some days after the class.',
+function privacyWords({ asks, forgetAt }: ClassPreview): string {
+  const when = forgetAt ? `on ${day(forgetAt)}` : 'some days after the class'
+  return asks === 'name'
+    ? `Instructors and helpers see your progress. Your name, answers and recorded labs are deleted ${when}.`
+    : `Instructors and helpers see your name and your progress. Only instructors see your e-mail address, number or login. Everything is deleted ${when}.`
 }
 
-export function returnForm(submit: (code: string) => Promise<void>): HTMLElement {
+export function returnForm(
+  value: string,
+  submit: (code: string) => Promise<void>,
+): HTMLDetailsElement {
   const form = el(
     'form',
     { class: 'join-return' },
-    ...field('return-code', 'Return code or invitation', { name: 'code', ...CODE_FIELD }),
-    el('button', { type: 'submit', class: 'btn' }, 'Continue'),
+    ...field('return-code', 'Return code or invitation', { ...CODE_FIELD, value }),
+    el('button', { type: 'submit', class: 'btn' }, 'Use this code'),
   )
-  onSubmit(form, (value) => submit(value('code')))
+  onSubmit(form, (read) => submit(read('code')))
   return el(
     'details',
-    { class: 'join-again' },
+    { class: 'join-again', open: value !== '' },
     el('summary', {}, 'I have a return code or an invitation'),
     form,
   )
-}
-
-function field(
-  id: string,
-  label: string,
-  attributes: Readonly<Record<string, string | boolean>>,
-): readonly [HTMLElement, HTMLInputElement] {
-  return [el('label', { for: id }, label), el('input', { id, ...attributes })]
-}
-
-/** Calls `submit` with a function that reads the form's fields. The button is disabled until it has finished. */
-function onSubmit(
-  form: HTMLFormElement,
-  submit: (value: (name: string) => string) => Promise<void>,
-): void {
-  form.addEventListener('submit', (event) => {
-    event.preventDefault()
-    const data = new FormData(form)
-    const send = form.querySelector('button')
-    if (send) send.disabled = true
-    void submit((name) => {
-      const value = data.get(name)
-      return typeof value === 'string' ? value.trim() : ''
-    }).finally(() => {
-      if (send) send.disabled = false
-    })
-  })
 }

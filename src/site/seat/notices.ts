@@ -13,12 +13,27 @@ export interface Notices {
   time(left: TimeLeft | null): void
 }
 
+const ADVICE = {
+  end: 'At the end, labs are paused, not deleted, and your results are kept.',
+  next: 'Labs are then paused until the class continues. Nothing is deleted.',
+  now: 'Your labs continue then, and nothing is deleted. You can read the lessons meanwhile.',
+} as const
+
+const waitingWords = (place: number): string =>
+  `Your lab is paused, because the server is full. It continues by itself: you are number ${place} in the queue.`
+
 export function notices(act: Act): Notices {
   const element = el('div', { class: 'seat-notices', role: 'log', 'aria-label': 'From the class' })
   const ending = el('p', { class: 'seat-notice', hidden: true })
   /** Notices by what they are about. One that has been closed stays closed until there is a new one. */
   const shown = new Map<string, HTMLElement | null>()
-  element.append(ending)
+  const waiting = el('p', { class: 'seat-notice', hidden: true })
+  const pauseText = el('p')
+  // A pause lasts for hours, so its notice can be closed.
+  const dismiss = button('Close', 'btn', () => (paused.hidden = true))
+  const paused: HTMLElement = el('div', { class: 'seat-notice', hidden: true }, pauseText, dismiss)
+  let pauseWords = ''
+  element.append(ending, paused, waiting)
 
   const show = (key: string, create: () => HTMLElement) => {
     if (shown.has(key)) return
@@ -83,7 +98,9 @@ export function notices(act: Act): Notices {
 
   return {
     element,
-    render({ message, lesson, watchers }) {
+    render({ message, lesson, watchers, labPlace }) {
+      waiting.hidden = !labPlace
+      setText(waiting, labPlace ? waitingWords(labPlace) : '')
       const keys = new Set(watchers.map(({ id, state }) => `${state} ${id}`))
       if (message) keys.add(`message ${message.id}`)
       if (lesson) keys.add(`lesson ${lesson}`)
@@ -103,9 +120,14 @@ export function notices(act: Act): Notices {
         show(`${watcher.state} ${watcher.id}`, () => watcherNotice(watcher))
     },
     time(left) {
+      const words = left ? `${left.words}. ${ADVICE[left.pause ?? 'end']}` : ''
       ending.hidden = !left?.isShort
-      const advice = 'At the end, labs are paused, not deleted, and your results are kept.'
-      setText(ending, left?.isShort ? `${left.words}. ${advice}` : '')
+      setText(ending, left?.isShort ? words : '')
+      const pause = left?.pause === 'now' ? words : ''
+      if (pause === pauseWords) return
+      pauseWords = pause
+      setText(pauseText, pause)
+      paused.hidden = pause === ''
     },
   }
 }

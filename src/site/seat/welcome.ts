@@ -1,21 +1,29 @@
-/** What the join page says after joining: name and seat, the way on, and how to come back. */
+/** What the join page says after joining: class, name and seat, the way on, and how to come back. */
 import { CLASS_INPUT } from '../../wire/class-limits.ts'
 import type { PersonSummary } from '../../wire/person.ts'
 import { button, el, setText } from '../elements/dom.ts'
 import { copyText } from '../elements/copy-text.ts'
+import { onSubmit } from './join-parts.ts'
 
 interface Welcome {
   readonly person: PersonSummary
+  /** Title of the class; undefined if its server is of an earlier release. */
+  readonly title: string | undefined
+  readonly hasEnded: boolean
   readonly next: { readonly href: string; readonly title: string }
   /** Null if the return code was shown before. */
   readonly codes: { readonly code: string; readonly link: string } | null
+  /** Asks for the code of another class. */
+  readonly another: () => void
   readonly rename: (name: string) => Promise<void>
   readonly leave: () => Promise<void>
 }
 
-export function welcome({ person, next, codes, rename, leave }: Welcome): readonly HTMLElement[] {
+export function welcome(words: Welcome): readonly HTMLElement[] {
+  const { person, title, hasEnded, next, codes, another, rename, leave } = words
   const name = el('input', {
     id: 'new-name',
+    name: 'name',
     value: person.name,
     required: true,
     maxlength: String(CLASS_INPUT.nameChars),
@@ -27,23 +35,35 @@ export function welcome({ person, next, codes, rename, leave }: Welcome): readon
     name,
     el('button', { type: 'submit', class: 'btn' }, 'Change the name'),
   )
-  change.addEventListener('submit', (event) => {
-    event.preventDefault()
-    void rename(name.value.trim())
-  })
+  onSubmit(change, (value) => rename(value('name')))
+  const giveUp = el(
+    'form',
+    { class: 'join-return' },
+    el('p', {}, 'Or give up this seat, and join again.'),
+    el('button', { type: 'submit', class: 'btn' }, 'Give up this seat'),
+  )
+  onSubmit(giveUp, leave)
   const wrong = el(
     'details',
     { class: 'join-again' },
     el('summary', {}, 'This is not me'),
     change,
-    el('p', {}, 'Or give up this seat, and join again.'),
-    button('Give up this seat', 'btn', () => void leave()),
+    giveUp,
   )
   const box = el(
     'section',
     { class: 'join-box' },
+    title && el('p', { class: 'join-title' }, title),
     el('h2', { tabindex: '-1' }, `You are ${person.name}, seat ${person.seat ?? ''}`),
-    el('a', { class: 'btn primary big', href: next.href }, `Go to ${next.title}`),
+    hasEnded &&
+      el('p', {}, 'This class has ended. You can still read the course and see your results.'),
+    el(
+      'p',
+      { class: 'seat-actions' },
+      el('a', { class: 'btn primary big', href: next.href }, `Go to ${next.title}`),
+      // This would replace a return code that is shown only once.
+      !codes && button('Join another class', 'btn big', another),
+    ),
     codes && comeBack(codes),
   )
   return [box, wrong]

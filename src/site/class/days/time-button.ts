@@ -1,0 +1,43 @@
+/** The first button of the class page: it gives more time, pauses the class, or continues it. */
+import type { ClassState } from '../../../wire/class-api.ts'
+import { continueNow, moreTime } from '../../../wire/days-api.ts'
+import { button, setText } from '../../elements/dom.ts'
+import type { Desk } from '../desk.ts'
+import { EXTRA_MINUTES } from '../seat-menu.ts'
+import { openPauseDialog } from './pause-dialog.ts'
+import { timeAction, type TimeAction } from './time-action.ts'
+
+interface TimeButton {
+  readonly element: HTMLElement
+  show(state: ClassState): void
+}
+
+export function timeButton(desk: Desk): TimeButton {
+  const send = (change: object | null) => desk.run(() => desk.change('/change', change ?? {}))
+  // Two instructors who press the button at the same time send the same end, so the class gets the time only once.
+  const extend = (minutes: number) => () => send(moreTime(desk.state(), minutes, Date.now()))
+  const deeds: Readonly<Record<TimeAction, readonly [label: string, title: string, () => void]>> = {
+    continue: ['Continue now', 'End the pause', () => send(continueNow(Date.now()))],
+    minutes: [
+      `+${EXTRA_MINUTES} min`,
+      `${EXTRA_MINUTES} more minutes for everyone`,
+      extend(EXTRA_MINUTES),
+    ],
+    day: ['+1 day', 'One more day for everyone', extend(24 * 60)],
+    pause: ['Pause until…', 'Pause the learners’ labs', () => openPauseDialog(desk)],
+  }
+  let action: TimeAction | null = null
+  const element = button('', 'btn', () => action && deeds[action][2]())
+  return {
+    element,
+    show(state) {
+      action = timeAction(state, Date.now())
+      element.hidden = action === null
+      if (action === null) return
+      const [label, title] = deeds[action]
+      setText(element, label)
+      element.title = title
+      element.classList.toggle('primary', action === 'continue')
+    },
+  }
+}

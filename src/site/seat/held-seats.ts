@@ -1,0 +1,27 @@
+/** The seats that this browser has in classes, each with a button to continue there. */
+import type { HeldSeat } from '../../wire/joining-api.ts'
+import { el } from '../elements/dom.ts'
+import { onSubmit } from './join-parts.ts'
+
+/** `Ann in “HA day”, which has ended` */
+export const seatWords = ({ name, title, hasEnded }: HeldSeat): string =>
+  `${name} in “${title}”${hasEnded ? ', which has ended' : ''}`
+
+export function heldSeats(
+  seats: readonly HeldSeat[],
+  choose: (seat: HeldSeat) => Promise<void>,
+): readonly HTMLElement[] {
+  if (seats.length === 0) return []
+  const forms = seats.map((seat) => {
+    const label = `Go back as ${seatWords(seat)}`
+    const form = el(
+      'form',
+      {},
+      el('p', {}, seatWords(seat)),
+      el('button', { type: 'submit', class: 'btn', 'aria-label': label }, 'Go back'),
+    )
+    onSubmit(form, () => choose(seat))
+    return form
+  })
+  return [el('section', { class: 'join-held' }, el('h2', {}, 'Your other classes'), ...forms)]
+}
