@@ -190,3 +190,10 @@ test('only missing packages that labs need are a failure', async () => {
   const tried = await find('packages', { ...without('nano'), read })
   expect(tried.message).toContain('no route to deb.example')
 })
+
+test('Chromium is not blamed for the other packages of the tests', async () => {
+  const { message } = await find('chromium', { exists: (path) => !/nginx|caddy/.test(path) })
+  expect(message).toMatch(/^Chromium is installed\. Only .*: nginx\S*, caddy$/)
+  const without = await find('chromium', { exists: (path) => !/chrom/.test(path) })
+  expect(without.message).toMatch(/^Only .*: chromium\S*$/)
+})

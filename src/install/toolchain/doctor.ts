@@ -140,12 +140,13 @@ async function checkChromium({ exists }: Machine): Promise<Finding> {
   if (missing.length === 0) return fine('Chromium is installed for the browser tests')
   const distribution = distributionOf(exists)
   const names = namesIn(distribution, missing)
+  const hasChromium = !missing.some(({ name }) => name.startsWith('chromium'))
   const snap =
     distribution === 'ubuntu' && names.includes('chromium')
       ? '   (Ubuntu’s Chromium is a snap; the tests also accept Google Chrome)'
       : ''
   return fine(
-    `Not installed, but only \`halab test\` needs them: ${names.join(', ')}`,
+    `${hasChromium ? 'Chromium is installed. ' : ''}Only \`halab test\` needs these missing packages: ${names.join(', ')}`,
     installCommand(missing, exists) + snap,
   )
 }

@@ -16,7 +16,8 @@ export async function diagnoseKind(): Promise<Check[]> {
   try {
     info = await engineInfo({ timeoutMs: LIMITS.supportTimeoutMs })
   } catch (error) {
-    const { message, hint = null } = errorBody(error)
+    // Without a hint, the doctor would print a tick.
+    const { message, hint = 'Labs work without them, on the default engine.' } = errorBody(error)
     return [
       note('kind', `Labs with real kubelets (--engine kind) are not available: ${message}`, hint),
     ]
