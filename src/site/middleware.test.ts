@@ -19,3 +19,10 @@ test('a browser that translates a page does not translate its commands', async (
 test('the keyboard can reach a table, to scroll it', async () => {
   expect(await served('<table><tr>', 'text/html')).toBe('<table tabindex="0"><tr>')
 })
+
+test('a short name with a hyphen is not wrapped, but a command is', async () => {
+  const long = 'kube-controller-manager'
+  const page = `<code>cp-1</code><code>ssh cp-1</code><code>${long}</code><code>etcd</code>`
+  const whole = (await served(page, 'text/html')).matchAll(/data-whole>([^<]*)/g)
+  expect([...whole].map(([, name]) => name)).toEqual(['cp-1'])
+})

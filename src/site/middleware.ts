@@ -4,11 +4,15 @@
  */
 import type { MiddlewareHandler } from 'astro'
 
+/** The start of a short name in code, such as `cp-1`, which a browser would wrap after its hyphen. */
+const SHORT_NAME = /<code>(?=[^\s<]{1,16}<\/code>)(?=[^<]*-)/g
+
 export const onRequest: MiddlewareHandler = async (_context, next) => {
   const response = await next()
   if (!response.headers.get('content-type')?.includes('text/html')) return response
   const html = await response.text()
   const marked = html
+    .replace(SHORT_NAME, '<code data-whole>')
     .replace(/<(code|pre|kbd)(?=[\s>])/g, '<$1 translate="no"')
     .replaceAll('<table>', '<table tabindex="0">')
   return new Response(marked, response)
