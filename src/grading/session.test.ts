@@ -391,3 +391,21 @@ it('keeps the points from a lost Pod in every mode, until the learner resets the
   log.reset(1000)
   expect(session.results()).toMatchObject({ score: 0, tasks: [{ attempts: 3 }, {}] })
 })
+
+describe('a wrong attempt without a check', () => {
+  it('is marked while the task fails for another reason than at first', async () => {
+    let verdict = error('not-observed', 'The API does not answer.')
+    const { log, session } = setUp({ a: () => verdict })
+    const changedBy = async (next: Verdict) => {
+      verdict = next
+      return (await session.evaluate()).tasks[0]?.changed
+    }
+    expect(await changedBy(verdict)).toBeUndefined()
+    log.ready(0)
+    expect(await changedBy(verdict)).toBeUndefined()
+    expect(await changedBy(fail('missing', 'It is missing.'))).toBeUndefined()
+    expect(await changedBy(fail('value-differs', 'It has another value.'))).toBe(true)
+    expect(await changedBy(fail('missing', 'It is missing.'))).toBeUndefined()
+    expect(await changedBy(pass('It is there.'))).toBeUndefined()
+  })
+})

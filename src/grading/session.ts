@@ -63,6 +63,8 @@ interface TaskState {
   counts: TaskCounts
   /** The last result of the task's check, even if the task had already passed. */
   latest: Verdict
+  /** The reason for which the task first failed after the lab was ready; undefined before that. */
+  untouched?: string
 }
 
 /**
@@ -118,7 +120,11 @@ export function createGradingSession(options: GradingSessionOptions): GradingSes
     epoch = history.epoch
     memory = emptyMemory()
     for (const [id, state] of states)
-      Object.assign(state, { score: atLeast(initialTaskScore(), keptOf(id)), told: 0 })
+      Object.assign(state, {
+        score: atLeast(initialTaskScore(), keptOf(id)),
+        told: 0,
+        untouched: undefined,
+      })
   }
 
   async function gradeNow(tasks?: readonly string[]): Promise<Results> {
@@ -147,6 +153,7 @@ export function createGradingSession(options: GradingSessionOptions): GradingSes
     const task = { check: grader.tasks[id], max: maxOf(id) }
     state.score = atLeast(applyVerdict(state.score, verdict, task, context.now()), keptOf(id))
     const { status, code, message, observed, expected } = state.score.verdict
+    if (status === 'fail' && code !== 'lab-not-ready') state.untouched ??= code
     const same = before.status === status && before.code === code
     if (same && state.score.points === state.told) return
     state.told = state.score.points
@@ -166,7 +173,7 @@ export function createGradingSession(options: GradingSessionOptions): GradingSes
   }
 
   function resultOf(task: TaskSpec): TaskResult {
-    const { score, at, counts } = stateOf(task.id)
+    const { score, at, counts, untouched } = stateOf(task.id)
     const { status, code, message, evidence } = score.verdict
     const { points } = score
     const shown = Object.values(counts.shown).reduce((sum, each) => sum + each, 0)
@@ -183,6 +190,7 @@ export function createGradingSession(options: GradingSessionOptions): GradingSes
       hints,
       at,
       evidence,
+      ...(status === 'fail' && code !== (untouched ?? code) && { changed: true }),
     }
   }
 
@@ -268,7 +276,7 @@ export function createGradingSession(options: GradingSessionOptions): GradingSes
       const n = Math.min((counts.shown[key] ?? 0) + 1, list.length)
       const hint = list[n - 1]
       if (hint === undefined) {
-        throw new HalabError('no-hint', `The task ${id} has no hint for the verdict "${code}".`, {
+        throw new HalabError('no-hint', `The task ${id} has no hint for its present verdict.`, {
           hint: 'Read the verdict: it says what was seen, and what is missing.',
         })
       }

@@ -27,6 +27,8 @@ export interface TaskResult {
   readonly at: string
   /** Numbers of the evidence lines on which the verdict is based. */
   readonly evidence: readonly number[]
+  /** Set if the task fails for another reason than at its first grading, which shows a wrong attempt without a check. */
+  readonly changed?: true
   /** The verdict on an answer that was given after the task had passed. The task stays passed in any case. */
   readonly later?: { readonly status: TaskStatus; readonly code: string }
 }
