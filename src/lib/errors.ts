@@ -1,6 +1,6 @@
 /**
- * The only error that halab shows to people. The CLI, the API and the page print the same three parts: what went wrong
- * (`message`), a name for programs (`code`) and what to do (`hint`).
+ * The only error that halab shows to people. It has three parts: what went wrong (`message`), a name for programs
+ * (`code`) and what to do (`hint`). The CLI and the API print all three. A page does not show the code.
  */
 export class HalabError extends Error {
   override readonly name = 'HalabError'

@@ -1,6 +1,9 @@
 /** What the server of a learner's own machine tells the class, and lets it watch. */
 import type { ServerContext } from './context.ts'
 import { HalabError } from '../lib/errors.ts'
+import type { ReportedTask } from '../wire/class-api.ts'
+import { CLASS_INPUT } from '../wire/class-limits.ts'
+import type { TaskResult } from '../wire/results.ts'
 import type { OwnCourse } from './own-seat.ts'
 import { OWNER } from './people/person.ts'
 import { progressFile } from './store/progress-file.ts'
@@ -20,12 +23,7 @@ export function ownCourse({ runs, activity, progressOf }: Sources): OwnCourse {
         lesson: latest?.id ?? null,
         lab: run?.lab ?? results?.lab ?? null,
         run: run?.name ?? null,
-        tasks: (isOther ? [] : (results?.tasks ?? [])).map(({ id, status, code, attempts }) => ({
-          id,
-          status,
-          attempts,
-          code: status === 'pass' ? null : code,
-        })),
+        tasks: (isOther ? [] : (results?.tasks ?? [])).map(reportedTask),
         activeAt: activeAtMs === null ? null : new Date(activeAtMs).toISOString(),
         progress: progressFile(progress, new Date()),
       }
@@ -36,4 +34,10 @@ export function ownCourse({ runs, activity, progressOf }: Sources): OwnCourse {
       throw new HalabError('unknown-run', `${name} is not the lab that the learner is using now`)
     },
   }
+}
+
+function reportedTask({ id, status, code, attempts, message, changed }: TaskResult): ReportedTask {
+  if (status === 'pass') return { id, status, attempts, code: null }
+  const why = message.slice(0, CLASS_INPUT.verdictChars)
+  return { id, status, attempts, code, message: why, ...(changed && { changed }) }
 }

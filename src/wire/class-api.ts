@@ -35,6 +35,9 @@
  *   POST   /api/class/open      OpenRequest       201 OpenedClass (owner only)
  *   POST   /api/class/change    ClassChange       ClassState
  *   POST   /api/class/seats/N/return  {}          {code}: a new return code, for a learner who has lost both devices
+ *   POST   /api/class/seats/N/name    {name}      ClassState; replaces the name that others see
+ *   POST   /api/class/seats/N/remove  {}          ClassState; ends the learner's labs and sessions, and deletes their data
+ *   GET    /api/class/warnings                    ClassWarnings (owner only)
  *   POST   /api/class/seats/N/extend  {minutes}   ClassState
  *   POST   /api/class/invitations {role, name}    {code}: an invitation for an instructor or a helper
  *   POST   /api/class/messages  {text, minutes?}  ClassState; without `minutes` the message stays until the next one
@@ -43,6 +46,7 @@
  *                                                 person in the roster, or for each seat
  *   POST   /api/class/roster    RosterRequest     RosterPreview; saved only with `save`
  *   GET    /api/class/export                      ClassFile, as a download; with `format=csv` the results as a spreadsheet
+ *                                                 and with `labs=used` only the columns of labs that were used
  *   POST   /api/class/gradebook                   see `gradebook.ts`
  *   POST   /api/class/import    ClassFile         201 OpenedClass (owner only)
  *   POST   /api/class/close     {}                ClassState; pauses the labs, deletes nothing
@@ -105,6 +109,8 @@ export interface SeatState extends ClassTime {
 export interface ClassMessage {
   readonly id: string
   readonly text: string
+  /** Name of the sender. Absent in a message of an older halab. */
+  readonly from?: string
   readonly at: string
   /** When the message disappears; null if it stays until the next one. */
   readonly until: string | null
@@ -139,16 +145,34 @@ export interface SeatTask {
   readonly code: string | null
 }
 
+/** The task that holds a learner up, in words. */
+export interface CurrentTask {
+  readonly id: string
+  /** The task's place in its lab, from 1 on. */
+  readonly number: number
+  /** The titles come from this server's labs. A lab or a task that it does not have is named by its id. */
+  readonly title: string
+  readonly labTitle: string
+  /** The verdict's sentence, which may have text from the learner. Null if their own machine has sent none. */
+  readonly why: string | null
+  /** Whether the learner has checked the task, answered it, or changed its verdict. */
+  readonly isTried: boolean
+}
+
 /** One learner in the class view. */
 export interface SeatTile {
   readonly seat: number
   readonly name: string
+  /** The learner's name in the roster, if it is not `name`. Helpers do not get it. */
+  readonly rosterName?: string
   readonly standing: SeatStanding
   readonly lesson: string | null
   /** The lab that the learner used last, and its running instance, if there is one. */
   readonly lab: string | null
   readonly run: string | null
   readonly tasks: readonly SeatTask[]
+  /** Absent if no task is open. */
+  readonly current?: CurrentTask
   /** Labs that the learner has passed. */
   readonly passed: readonly string[]
   /** When a task was last passed or, before the first one, when the learner joined. */
@@ -173,6 +197,8 @@ export interface CommonReason {
   readonly seats: readonly number[]
   /** The lab's hint for this reason; null if it has none. */
   readonly hint: string | null
+  /** The task in words, with the sentence of one of these learners' verdicts. */
+  readonly words?: Omit<CurrentTask, 'id' | 'isTried'>
 }
 
 export interface ClassState extends ClassTime {
@@ -242,6 +268,8 @@ export interface OpenedClass extends ClassState {
   readonly warnings?: readonly ErrorBody[]
 }
 
+export type ClassWarnings = Pick<OpenedClass, 'warnings'>
+
 /** Only the given fields change. */
 export interface ClassChange {
   readonly title?: string
@@ -281,6 +309,9 @@ export interface SeatReport {
 export interface ReportedTask extends SeatTask {
   /** How often the learner has checked the task. */
   readonly attempts: number
+  /** The verdict's sentence, and `changed` of its `TaskResult`. An older halab sends neither. */
+  readonly message?: string
+  readonly changed?: true
 }
 
 /** A program that the class's server offers, so that a whole class need not download it over one connection. */

@@ -8,6 +8,8 @@ export const CLASS_INPUT = {
   titleChars: 120,
   noteChars: 300,
   messageChars: 500,
+  /** How much of a verdict is reported to a class and shown there. A verdict has one or two sentences. */
+  verdictChars: 300,
   /** The class's data is deleted this many days after its end. */
   keepDays: 14,
 } as const

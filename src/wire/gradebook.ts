@@ -56,7 +56,14 @@ export interface Gradebook {
 /** A person whose results, or some of them, are not in the file. */
 export interface LeftOut {
   readonly name: string
-  readonly code: 'not-in-roster' | 'ambiguous' | 'self-reported' | 'no-identifier' | 'not-graded'
+  readonly code:
+    | 'not-in-roster'
+    | 'ambiguous'
+    | 'self-reported'
+    | 'no-identifier'
+    | 'not-graded'
+    | 'no-result'
+    | 'not-joined'
   /** The reason as a sentence. */
   readonly why: string
 }

@@ -101,3 +101,6 @@ export interface RunSummary {
     readonly awayMs: number
   }
 }
+
+/** How the name of a run begins if halab chooses it. Four letters follow. */
+export const runPrefix = (lab: string): string => `${lab.slice(0, 26)}-`

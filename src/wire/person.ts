@@ -9,4 +9,13 @@ export interface PersonSummary {
   readonly role: Role
   readonly name: string
   readonly seat: number | null
+  /** Set for a learner who runs the labs on their own machine, with `halab join`. */
+  readonly hasOwnMachine?: true
+}
+
+/** The learner whose lab another person looks at. */
+export interface LabLearner {
+  readonly name: string
+  readonly seat: number | null
+  readonly classTitle: string
 }

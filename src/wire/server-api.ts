@@ -35,8 +35,8 @@
  *   WS     /ws/runs/NAME/terminals/ID      lab-term.v1; subprotocols `lab-term.v1`, `ticket.…`
  */
 import type { ErrorBody } from '../lib/errors.ts'
-import type { PersonSummary } from './person.ts'
-import type { EngineName, LabSummary } from './lab.ts'
+import type { LabLearner, PersonSummary } from './person.ts'
+import type { EngineName, LabSummary, RunSummary } from './lab.ts'
 
 export interface SessionSummary {
   /** Always `learner`. `person` has the role in a class. */
@@ -65,6 +65,12 @@ export interface LabSolution {
   readonly lab: string
   /** A Bash script for the workstation that solves every task, with comments. */
   readonly script: string
+}
+
+/** The answer to `GET /api/runs/NAME`. */
+export interface ShownRun extends RunSummary {
+  /** Absent in the answer to the person whose lab it is. */
+  readonly shownBy?: LabLearner
 }
 
 export interface StartRequest {

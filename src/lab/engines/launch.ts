@@ -8,7 +8,7 @@ import { checkoutDir } from '../../lib/paths.ts'
 import { forcedProxyMode, resolveSets } from '../../install/toolchain/index.ts'
 import { setsToInstall, type ProgramSet } from '../../wire/addons.ts'
 import type { AgentClient } from '../../wire/agent-client.ts'
-import type { EngineName } from '../../wire/lab.ts'
+import { type EngineName, runPrefix } from '../../wire/lab.ts'
 import { gogcFrom } from './gogc.ts'
 import { ensureKind } from './kind/kind-program.ts'
 import { removeOrphans } from './kind/reap.ts'
@@ -117,7 +117,7 @@ function freshName(lab: string): string {
   const letters = Array.from({ length: 4 }, () =>
     String.fromCharCode(97 + Math.floor(Math.random() * 26)),
   )
-  return `${lab.slice(0, 26)}-${letters.join('')}`
+  return runPrefix(lab) + letters.join('')
 }
 
 /** Removes what ended labs left in a container engine. Does nothing if there is no engine. */

@@ -12,6 +12,11 @@ export interface Doing {
   readonly activeAtMs: number | null
   /** When a task was last passed; null if none was since the server was started. */
   readonly passedAtMs: number | null
+  /**
+   * Since when the learner can work in the present lab: since they got it, or it was last paused or reset. Null while
+   * they have no lab that is ready.
+   */
+  readonly readyAtMs: number | null
   readonly run: RunSummary | null
   readonly results: Results | null
   /** For each failing task: how often the learner has checked it since it failed for its present reason. */
@@ -48,6 +53,9 @@ interface Graded {
 interface Known extends Doing {
   activeAtMs: number | null
   passedAtMs: number | null
+  readyAtMs: number | null
+  /** When a lab of the learner was last seen starting or paused. */
+  waitedAtMs: number
   run: RunSummary | null
   results: Results | null
   readonly tries: Map<string, number>
@@ -70,6 +78,8 @@ export function createActivity(now: () => number = Date.now): Activity {
     const created: Known = {
       activeAtMs: null,
       passedAtMs: null,
+      readyAtMs: null,
+      waitedAtMs: 0,
       run: null,
       results: null,
       tries: new Map(),
@@ -122,7 +132,16 @@ export function createActivity(now: () => number = Date.now): Activity {
       of(person).activeAtMs = now()
     },
     run(person, run) {
-      of(person).run = run
+      const known = of(person)
+      // The labs of a learner's own machine are known only from its reports.
+      if (run || known.run) known.readyAtMs = null
+      if (run?.state === 'ready')
+        known.readyAtMs = Math.max(
+          known.waitedAtMs,
+          Date.parse(run.pool?.claimedAt ?? run.startedAt),
+        )
+      else if (run) known.waitedAtMs = now()
+      known.run = run
     },
     results(person, results) {
       const known = of(person)
@@ -133,6 +152,7 @@ export function createActivity(now: () => number = Date.now): Activity {
       const known = of(person)
       if (lab !== null && run !== null) learn(known, { lab, name: run, tasks })
       known.run = known.results = null
+      known.readyAtMs = lab !== null && run !== null ? known.startedAtMs : null
       // The clock of that machine may be wrong, so only the change counts.
       if (activeAt !== known.reportedActive) known.activeAtMs = now()
       known.reportedActive = activeAt

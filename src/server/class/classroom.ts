@@ -112,7 +112,8 @@ export function createClassroom(book: ClassBook, consents: Consents, now: () => 
     },
     message(record, text, minutes, by) {
       const until = minutes === undefined ? null : inMinutes(minutes)
-      book.save({ ...record, message: { id: randomUUID(), text, at: at(), until } })
+      const from = by.name || 'Instructor'
+      book.save({ ...record, message: { id: randomUUID(), text, from, at: at(), until } })
       log(record.id, by, `sent the message “${text}”`)
     },
 

@@ -1,22 +1,34 @@
-/** The hints of the labs, for the class view. */
+/** The titles and hints of the labs, for the class view. */
 import type { loadLabs } from '../../grading/labs/load.ts'
+import type { LabOutline } from './current-task.ts'
 
-/**
- * Returns a function that finds the first hint for a reason code. The labs are read once, in the background, so the hint
- * is missing from the first states.
- */
-export function createHints(
-  load: () => ReturnType<typeof loadLabs>,
-): (lab: string, task: string, code: string) => string | null {
+export interface LabTexts {
+  /** The lab's first hint for a reason code; null if there is none. */
+  readonly hintFor: (lab: string, task: string, code: string) => string | null
+  readonly outlineOf: (lab: string) => LabOutline | undefined
+  /** Resolves when the labs have been read, or could not be. Until then, the other functions know no lab. */
+  readonly readLabs: () => Promise<void>
+}
+
+/** The labs are read once, when they are first needed. */
+export function createLabTexts(load: () => ReturnType<typeof loadLabs>): LabTexts {
   let labs: Awaited<ReturnType<typeof loadLabs>>['labs'] | undefined
   let loading: Promise<void> | undefined
-  return (lab, task, code) => {
-    loading ??= load().then(
+  const readLabs = () =>
+    (loading ??= load().then(
       (loaded) => void (labs = loaded.labs),
       () => void (loading = undefined),
-    )
-    const spec = labs?.find((each) => each.spec.id === lab)?.spec
-    const hints = spec?.tasks.find(({ id }) => id === task)?.hints
-    return hints?.[code]?.[0] ?? hints?.['*']?.[0] ?? null
+    ))
+  const specOf = (lab: string) => {
+    void readLabs()
+    return labs?.find((each) => each.spec.id === lab)?.spec
+  }
+  return {
+    readLabs,
+    outlineOf: specOf,
+    hintFor(lab, task, code) {
+      const hints = specOf(lab)?.tasks.find(({ id }) => id === task)?.hints
+      return hints?.[code]?.[0] ?? hints?.['*']?.[0] ?? null
+    },
   }
 }

@@ -17,7 +17,7 @@ import { createClassroom } from './classroom.ts'
 import { createConsents } from './consents.ts'
 import { createFeeds } from './feeds.ts'
 import { createForgetting } from './forget.ts'
-import { createHints } from './hints.ts'
+import { createLabTexts } from './hints.ts'
 import { createJoining } from './joining.ts'
 import { createClassLabs } from './labs/index.ts'
 import { createOwnMachines } from './own-machines.ts'
@@ -77,7 +77,8 @@ export function createClassParts(options: ClassOptions): ClassParts {
     socketsOf: (person) => sockets.openOf(person),
     labsOf: classLabs.stateOf,
     sendingOf: options.sendingOf,
-    hintFor: createHints(() => loadLabs(root)),
+    ...createLabTexts(() => loadLabs(root)),
+    runsOf: (person) => labOwners.labsOf(person).map(({ name }) => name),
     now: Date.now,
   }
   const feeds = createFeeds({

@@ -67,8 +67,12 @@ export const CLASS_LIMITS = {
   idleMs: 5 * 60_000,
   /** A learner is stuck after this many checks with the same reason code. */
   stuckTries: 3,
-  /** A learner is also stuck after this many times the median time of the class for the task. */
+  /** A learner is also stuck after this many times the median time of the class for the task, or its planned time. */
   stuckMedians: 2,
+  /** Some tasks take the class only seconds. Nobody is stuck because of the median before this time. */
+  stuckLeastMs: 3 * 60_000,
+  /** In a class of any size, a learner is stuck after this long without a point, unless the lab plans long tasks. */
+  stuckAloneMs: 10 * 60_000,
   /** The median means something only if this many learners have passed the task. */
   medianFrom: 3,
   /** For how many tasks the time of one learner counts. The course has fewer. */

@@ -6,6 +6,7 @@ import type { ProgressBook } from '../store/progress.ts'
 import { parseProgressFile, progressFile } from '../store/progress-file.ts'
 import type { Activity } from './activity.ts'
 import type { ClassBook } from './book.ts'
+import { verdictLine } from './current-task.ts'
 import { CLASS_LIMITS } from './limits.ts'
 import type { Member } from './records.ts'
 
@@ -22,6 +23,8 @@ const REPORT = z.object({
         status: z.enum(['pass', 'fail', 'error', 'open']),
         code: ID.nullable(),
         attempts: z.int().min(0).max(1_000_000),
+        message: z.string().transform(verdictLine).exactOptional(),
+        changed: z.literal(true).exactOptional(),
       }),
     )
     .max(CLASS_LIMITS.reportedTasks),

@@ -11,24 +11,36 @@ export interface SeatFacts {
   readonly isDone: boolean
   /** Time since the learner last did something; null if nothing is known yet. */
   readonly quietMs: number | null
-  /** Time since the last pass. */
-  readonly sinceProgressMs: number
+  /** The task that the learner is working on; null if none is open, or the learner has no lab that is ready. */
+  readonly task: TaskFacts | null
+}
+
+interface TaskFacts {
+  readonly isTried: boolean
+  /** Time since the last point or, if that is shorter, since the lab is ready. */
+  readonly spentMs: number
   /** How often the learner has checked a task that fails for the same reason each time. */
   readonly tries: number
-  /** How long the others took for the task that this learner is working on. */
+  /** How long the others took for this task. */
   readonly othersMs: readonly number[]
+  /** The lab's planned time, divided among its tasks. */
+  readonly plannedMs: number
 }
 
-export function standingOf(facts: SeatFacts): SeatStanding {
-  if (facts.hasFlag) return 'hand'
-  if (facts.isDone) return 'done'
-  if (!facts.isHere) return 'away'
-  if (facts.quietMs !== null && facts.quietMs > CLASS_LIMITS.idleMs) return 'idle'
-  return isStuck(facts) ? 'stuck' : 'working'
+export function standingOf({ hasFlag, isDone, isHere, quietMs, task }: SeatFacts): SeatStanding {
+  if (hasFlag) return 'hand'
+  if (isDone) return 'done'
+  if (!isHere) return 'away'
+  const isIdle = quietMs !== null && quietMs > CLASS_LIMITS.idleMs
+  // A learner who has stopped typing after a wrong attempt does not know how to continue.
+  if (task && isStuck(task) && (task.isTried || !isIdle)) return 'stuck'
+  return isIdle ? 'idle' : 'working'
 }
 
-function isStuck({ tries, othersMs, sinceProgressMs }: SeatFacts): boolean {
-  if (tries >= CLASS_LIMITS.stuckTries) return true
-  if (othersMs.length < CLASS_LIMITS.medianFrom) return false
-  return sinceProgressMs > CLASS_LIMITS.stuckMedians * (median(othersMs) ?? 0)
+function isStuck({ tries, othersMs, spentMs, plannedMs }: TaskFacts): boolean {
+  const { stuckTries, stuckMedians, stuckAloneMs, stuckLeastMs, medianFrom } = CLASS_LIMITS
+  if (tries >= stuckTries) return true
+  if (spentMs > Math.max(stuckAloneMs, stuckMedians * plannedMs)) return true
+  if (othersMs.length < medianFrom) return false
+  return spentMs > Math.max(stuckLeastMs, stuckMedians * (median(othersMs) ?? 0))
 }

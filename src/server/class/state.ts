@@ -4,7 +4,6 @@ import {
   type CheckedScore,
   type ClassLabs,
   type ClassState,
-  type CommonReason,
   type Flag,
   type SeatReport,
   type SeatState,
@@ -21,13 +20,15 @@ import type { FindProgress } from '../store/class-progress.ts'
 import type { Activity } from './activity.ts'
 import type { ClassBook } from './book.ts'
 import { showCode } from './codes.ts'
+import { commonReasons } from './common-reasons.ts'
 import type { Consents } from './consents.ts'
-import { CLASS_LIMITS } from './limits.ts'
+import { currentTask } from './current-task.ts'
+import type { LabTexts } from './hints.ts'
 import { reportedRun } from './own-machines.ts'
 import type { ClassRecord, Member } from './records.ts'
 import { standingOf } from './standing.ts'
 
-export interface ClassSources {
+export interface ClassSources extends LabTexts {
   readonly book: ClassBook
   readonly activity: Activity
   readonly consents: Consents
@@ -42,8 +43,8 @@ export interface ClassSources {
   readonly socketsOf: (person: string) => number
   readonly labsOf: (classId: string) => ClassLabs
   readonly sendingOf: (classId: string) => SendingSummary | undefined
-  /** The lab's first hint for a reason code; null if there is none. */
-  readonly hintFor: (lab: string, task: string, code: string) => string | null
+  /** Names of the labs that the person has started on this server, running or not. */
+  readonly runsOf: (person: string) => readonly string[]
   readonly now: () => number
 }
 
@@ -71,7 +72,7 @@ export function classState(sources: ClassSources, record: ClassRecord, viewer: P
     joinUrl: `${joinPage}#${showCode(record.code)}`,
     message: isOver(message?.until ?? null, sources.now()) ? null : message,
     seats,
-    reasons: reasonsOf(sources, seats),
+    reasons: commonReasons(seats, sources.hintFor),
     sending: sources.sendingOf(record.id),
     staff: members
       .filter(({ role }) => role !== 'learner')
@@ -112,7 +113,7 @@ interface Sight {
 }
 
 function tileOf(
-  { book, activity, consents, course, socketsOf, now }: ClassSources,
+  { book, activity, consents, course, socketsOf, outlineOf, now }: ClassSources,
   { record, viewer, progressOf }: Sight,
   member: Member,
 ): SeatTile {
@@ -130,29 +131,45 @@ function tileOf(
     ...labs.map(({ at }) => Date.parse(at)),
   )
   const classLesson = course.find(({ id }) => id === record.lesson)
-  const open = tasks.find(({ status }) => status !== 'pass')
+  const outline = lab === null ? undefined : outlineOf(lab)
+  const current = currentTask(lab ?? '', outline, (report ?? doing.results)?.tasks ?? [])
+  // The results of an earlier lab stay until the next one sends its own.
+  const readyAtMs = report || doing.run?.name === doing.results?.name ? doing.readyAtMs : null
+  // After the class, nobody is working or waiting for help, except for a learner who was given more time.
+  const hasTime = record.closedAt === null || !isOver(endOf(record, member), now())
+  const flag = hasTime ? flagOf(book, member) : null
+  const { rosterName = member.name } = viewer.role === 'helper' ? {} : progress
   const activeAtMs = doing.activeAtMs ?? (report?.activeAt ? Date.parse(report.activeAt) : null)
   const standing = standingOf({
-    hasFlag: member.flag !== null,
-    isHere: socketsOf(member.id) > 0,
+    hasFlag: flag !== null,
+    isHere: hasTime && socketsOf(member.id) > 0,
     isDone: classLesson !== undefined && hasFinished(classLesson, { passed, lab, tasks }),
     quietMs: activeAtMs === null ? null : now() - activeAtMs,
-    sinceProgressMs: now() - progressAtMs,
-    tries: Math.max(0, ...doing.tries.values()),
-    othersMs: lab && open ? activity.timesMs(lab, open.id) : [],
+    task:
+      lab && current && readyAtMs !== null
+        ? {
+            isTried: current.isTried,
+            spentMs: now() - Math.max(progressAtMs, readyAtMs),
+            tries: Math.max(0, ...doing.tries.values()),
+            othersMs: activity.timesMs(lab, current.id),
+            plannedMs: outline ? (outline.minutes * 60_000) / outline.tasks.length : 0,
+          }
+        : null,
   })
   const consent = consents.of(member.id).find(({ id }) => id === viewer.id)
   return {
     seat: member.seat ?? 0,
     name: member.name,
+    ...(rosterName !== member.name && { rosterName }),
     standing,
     lab,
     tasks,
+    ...(current && { current }),
     passed,
     lesson: report ? report.lesson : progress.lesson,
     run: report ? reportedRun(member) : (doing.run?.name ?? null),
     progressAt: new Date(progressAtMs).toISOString(),
-    flag: flagOf(book, member),
+    flag,
     watching: consent?.state ?? null,
     selfReported: member.report !== null,
     endsAt: member.endsAt,
@@ -180,23 +197,6 @@ function byNeed(a: SeatTile, b: SeatTile): number {
   const rank = ({ standing }: SeatTile) => SEAT_STANDINGS.indexOf(standing)
   const since = ({ flag, progressAt }: SeatTile) => flag?.at ?? progressAt
   return rank(a) - rank(b) || since(a).localeCompare(since(b)) || a.seat - b.seat
-}
-
-function reasonsOf({ hintFor }: ClassSources, seats: readonly SeatTile[]): readonly CommonReason[] {
-  const groups = new Map<string, CommonReason>()
-  for (const { seat, lab, tasks, standing } of seats) {
-    // Only the first open task holds a learner up. A learner who is away or done is not held up.
-    const task = tasks.find(({ status }) => status !== 'pass')
-    if (!lab || !task?.code || standing === 'away' || standing === 'done') continue
-    const key = `${lab}/${task.id}/${task.code}`
-    const known = groups.get(key)
-    const hint = known ? known.hint : hintFor(lab, task.id, task.code)
-    const held = [...(known?.seats ?? []), seat]
-    groups.set(key, { lab, task: task.id, code: task.code, seats: held, hint })
-  }
-  return [...groups.values()]
-    .filter((reason) => reason.seats.length >= CLASS_LIMITS.commonFrom)
-    .sort((a, b) => b.seats.length - a.seats.length)
 }
 
 /** Whether this ISO time has passed. Null never passes. */

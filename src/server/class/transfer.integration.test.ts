@@ -73,9 +73,10 @@ test('a class file of version 1 can be imported, and gives a spreadsheet without
   const csv = await own.api(owner, 'GET', '/api/class/export?format=csv')
   expect(csv.headers['content-type']).toBe('text/csv; charset=utf-8')
   expect(csv.text).toBe(
-    '\u{feff}Name,Email,Number,etcd-quorum (of 5),Results\r\n' +
-      'Ann Hill,ann@example.org,00124,3,checked\r\n' +
-      `"'=1+1,""x""",,,5,self-reported\r\n`,
+    '\u{feff}Name,Email,Number,etcd-quorum (of 5),Results,Total\r\n' +
+      'Ann Hill,ann@example.org,00124,3,checked,3\r\n' +
+      `"'=1+1,""x""",,,5,self-reported,5\r\n` +
+      'Jörg Müller,,00123,,not joined,\r\n',
   )
 })
 

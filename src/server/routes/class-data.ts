@@ -18,8 +18,12 @@ import { check, EMPTY, ID } from '../input.ts'
 import { ALLOW } from '../people/access.ts'
 import { visitorOf } from '../people/visitors.ts'
 import { classOf } from './class.ts'
+import { logRequest } from './class-log.ts'
 
-const FORMAT = z.object({ format: z.enum(['json', 'csv']).default('json') })
+const FORMAT = z.object({
+  format: z.enum(['json', 'csv']).default('json'),
+  labs: z.enum(['all', 'used']).default('all'),
+})
 const NAMED = z.object({ class: z.string('has to name the class').pipe(ID) })
 /** In base64, four letters stand for three bytes. The rest of the request is small. */
 const ROSTER_BODY_BYTES = Math.ceil((CLASS_LIMITS.rosterBytes * 4) / 3) + 4096
@@ -34,14 +38,24 @@ export function classDataRoutes(app: FastifyInstance, context: ServerContext): v
       classOf(context, request).id,
       check(ROSTER, request.body),
     )
-    if (preview.saved) feeds.push()
+    if (!preview.saved) return preview
+    logRequest(context, request, classOf(context, request).id, 'saved a roster')
+    feeds.push()
     return preview
   })
 
-  app.get('/api/class/export', ALLOW.instructor, (request, reply) => {
+  app.get('/api/class/export', ALLOW.instructor, async (request, reply) => {
+    const { format, labs } = check(FORMAT, request.query, 'query')
+    if (format === 'csv') await classSources.readLabs()
     const record = classOf(context, request)
-    if (check(FORMAT, request.query, 'query').format === 'csv')
-      return download(reply, 'results.csv', 'text/csv').send(resultsCsv(classSources, record))
+    logRequest(
+      context,
+      request,
+      record.id,
+      `exported the ${format === 'csv' ? 'results' : 'class'}`,
+    )
+    if (format === 'csv')
+      return download(reply, 'results.csv', 'text/csv').send(resultsCsv(classSources, record, labs))
     const file = classFile(classSources, record, new Date())
     return download(reply, 'class.json', 'application/json').send(
       `${JSON.stringify(file, null, 2)}\n`,
@@ -49,8 +63,10 @@ export function classDataRoutes(app: FastifyInstance, context: ServerContext): v
   })
 
   app.post('/api/class/gradebook', ALLOW.instructor, (request): Gradebook => {
-    const sheet = classSheet(classSources, classOf(context, request))
-    return gradebookOf(sheet, check(GRADEBOOK, request.body))
+    const record = classOf(context, request)
+    const book = gradebookOf(classSheet(classSources, record), check(GRADEBOOK, request.body))
+    logRequest(context, request, record.id, 'read the gradebook')
+    return book
   })
 
   const importOptions = { ...ALLOW.owner, bodyLimit: CLASS_LIMITS.classFileBytes }

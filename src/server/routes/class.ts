@@ -2,15 +2,16 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { z } from 'zod'
 import { HalabError } from '../../lib/errors.ts'
-import type { ClassListing, ClassState, OpenedClass } from '../../wire/class-api.ts'
-import { signature } from '../class/classroom.ts'
-import { CHANGE, CLAIM, EXTEND, INVITE, MESSAGE, OPEN, SEAT } from '../class/input.ts'
+import type { ClassListing, ClassState, ClassWarnings, OpenedClass } from '../../wire/class-api.ts'
+import { CHANGE, CLAIM, EXTEND, INVITE, MESSAGE, NAME, OPEN, SEAT } from '../class/input.ts'
+import { cleanName } from '../class/joining.ts'
 import type { ClassRecord, Member } from '../class/records.ts'
 import { classState } from '../class/state.ts'
 import type { ServerContext } from '../context.ts'
 import { check, EMPTY, ID } from '../input.ts'
 import { ALLOW } from '../people/access.ts'
 import { visitorOf } from '../people/visitors.ts'
+import { logRequest } from './class-log.ts'
 
 const QUERY = z.object({ class: ID.optional() })
 
@@ -40,9 +41,17 @@ export function classRoutes(app: FastifyInstance, context: ServerContext): void 
     return reply.code(201).send(opened)
   })
 
-  app.get('/api/class', ALLOW.staff, (request): ClassState =>
-    classState(classSources, classOf(context, request), visitorOf(request).person),
-  )
+  app.get('/api/class', ALLOW.staff, async (request): Promise<ClassState> => {
+    const read = () =>
+      classState(classSources, classOf(context, request), visitorOf(request).person)
+    // A command asks only once, so its first answer needs the titles of the tasks.
+    if (read().seats.some(({ current }) => current)) await classSources.readLabs()
+    return read()
+  })
+
+  app.get('/api/class/warnings', ALLOW.owner, async (request): Promise<ClassWarnings> => ({
+    warnings: await context.warningsFor(classOf(context, request).seatLimit),
+  }))
 
   app.post('/api/class/change', ALLOW.instructor, (request) => {
     const { person } = visitorOf(request)
@@ -64,7 +73,10 @@ export function classRoutes(app: FastifyInstance, context: ServerContext): void 
 
   app.post('/api/class/invitations', ALLOW.instructor, (request) => {
     const { role, name } = check(INVITE, request.body)
-    return { code: joining.invite(classOf(context, request).id, role, name) }
+    const { id } = classOf(context, request)
+    const code = joining.invite(id, role, name)
+    logRequest(context, request, id, `invited ${cleanName(name) || 'a person'} as ${role}`)
+    return { code }
   })
 
   app.post('/api/class/seats/:seat/return', ALLOW.instructor, (request) => {
@@ -72,10 +84,27 @@ export function classRoutes(app: FastifyInstance, context: ServerContext): void 
     const learner = learnerOf(context, request)
     const code = joining.renewCode(learner)
     // Whoever has this code can use the seat, so the log must say who has asked for it.
-    const at = new Date().toISOString()
-    const actor = signature(visitorOf(request).person)
-    classes.log(learner.classId, { at, actor, what: 'made a return code', about: learner.name })
+    logRequest(context, request, learner.classId, 'made a return code', learner.name)
     return { code }
+  })
+
+  // The next two entries of the log have the seat and no name, so that they keep nothing of a removed learner.
+  app.post('/api/class/seats/:seat/name', ALLOW.instructor, (request) => {
+    const name = cleanName(check(NAME, request.body).name)
+    if (!name) throw new HalabError('bad-input', 'Enter the name that others should see')
+    const learner = learnerOf(context, request)
+    classes.saveMember({ ...learner, name })
+    logRequest(context, request, learner.classId, `renamed the learner on seat ${learner.seat}`)
+    return stateOf(context, request)
+  })
+
+  app.post('/api/class/seats/:seat/remove', ALLOW.instructor, async (request) => {
+    check(EMPTY, request.body)
+    const learner = learnerOf(context, request)
+    // The learner is locked out first, even if a lab then cannot be ended.
+    logRequest(context, request, learner.classId, `removed the learner on seat ${learner.seat}`)
+    await context.forgetting.forgetPerson(learner.id)
+    return stateOf(context, request)
   })
 
   app.post('/api/class/seats/:seat/extend', ALLOW.instructor, (request) => {

@@ -7,6 +7,7 @@ import type { AgentClient } from '../../wire/agent-client.ts'
 import type { EvidenceKind } from '../../wire/evidence.ts'
 import type { RunSummary } from '../../wire/lab.ts'
 import type { Results, TaskResult } from '../../wire/results.ts'
+import type { ShownRun } from '../../wire/server-api.ts'
 import type { ServerContext } from '../context.ts'
 import { ALLOW } from '../people/access.ts'
 import { visitorOf } from '../people/visitors.ts'
@@ -30,9 +31,14 @@ export function runRoutes(app: FastifyInstance, context: ServerContext): void {
     }
   }
 
-  app.get('/api/runs/:name', ALLOW['lab-viewer'], async (request) =>
-    (await agentOf(request)).get('/v1/run'),
-  )
+  app.get('/api/runs/:name', ALLOW['lab-viewer'], async (request): Promise<ShownRun> => {
+    const run = await (await agentOf(request)).get<RunSummary>('/v1/run')
+    const { person, labOwner = person.id } = visitorOf(request)
+    const owner = labOwner === person.id ? undefined : context.classes.member(labOwner)
+    const classTitle = (owner && context.classes.find(owner.classId)?.title) ?? ''
+    // This also replaces whatever a learner's own machine has sent in this field.
+    return { ...run, shownBy: owner && { name: owner.name, seat: owner.seat, classTitle } }
+  })
   for (const path of GETS)
     app.get(`/api/runs/:name/${path}`, ALLOW['lab-viewer'], async (request) =>
       (await agentOf(request)).get(`/v1/${path}`),

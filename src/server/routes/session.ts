@@ -18,7 +18,8 @@ export function sessionRoutes(app: FastifyInstance, context: ServerContext): voi
   const summaryOf = (person: Person): SessionSummary => {
     const { role, name, seat }: PersonSummary = ownSeat?.person ?? person
     const classTitle = classes.classFor(person)?.title ?? null
-    return { role: 'learner', person: { role, name, seat }, classTitle }
+    const own = ownSeat && { hasOwnMachine: true as const }
+    return { role: 'learner', person: { role, name, seat, ...own }, classTitle }
   }
 
   app.post('/api/session', ALLOW.everyone, (request, reply) => {

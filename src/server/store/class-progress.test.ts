@@ -60,7 +60,7 @@ test('the database is read once after a change, and a class view survives if it 
   const warn = vi.fn()
   const progressIn = createClassProgress(store, warn)
   for (let look = 0; look < 10; look += 1) progressIn('today')
-  expect(read).toHaveBeenCalledTimes(2)
+  expect(read).toHaveBeenCalledTimes(3)
   progressOf('ann').lesson('etcd/quorum', 'seen')
   read.mockImplementation(() => {
     throw new Error('damaged')

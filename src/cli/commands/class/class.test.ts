@@ -2,7 +2,7 @@
 import { readFile, stat, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import type { ClassState, RosterPreview, RosterRequest } from '../../../wire/class-api.ts'
+import type { ClassState, RosterPreview, RosterRequest, SeatTile } from '../../../wire/class-api.ts'
 import { halab } from '../../testing/scripted-agent.ts'
 import { scriptedServer } from '../../testing/scripted-server.ts'
 import { laterEnd } from './change.ts'
@@ -176,6 +176,70 @@ test('control characters in the text of other people do not reach the terminal',
   const { stderr } = await halab(['class', 'close'])
   expect(stderr).toContain('is here')
   expect(stderr).not.toMatch(/[\u001b\u007f-\u009f]/)
+})
+
+const ANN: SeatTile = {
+  seat: 1,
+  name: 'Instructor',
+  rosterName: 'Ann Hill',
+  standing: 'stuck',
+  lesson: 'start/welcome',
+  lab: 'tour',
+  run: 'tour-a',
+  tasks: [{ id: 'map', status: 'fail', code: 'value-differs' }],
+  current: {
+    id: 'map',
+    number: 2,
+    title: 'Create it',
+    labTitle: 'A tour',
+    why: 'It is\u001b[2J wrong.',
+    isTried: true,
+  },
+  passed: [],
+  progressAt: STATE.openedAt,
+  flag: null,
+  watching: null,
+  selfReported: false,
+  endsAt: null,
+  trouble: null,
+}
+
+test('show says in words on which task of which lab a learner is stuck, and why', async () => {
+  const reason = { lab: 'tour', task: 'map', code: 'value-differs', seats: [1, 2], hint: 'Look.' }
+  const state = { ...STATE, seats: [ANN], reasons: [{ ...reason, words: ANN.current }] }
+  await using _server = await scriptedServer({ 'GET /api/class': state })
+  const { stdout } = await halab(['class', 'show'])
+  expect(stdout).toMatch(
+    /^2 learners on task 2 of “A tour”\n +Create it\n +It is \[2J wrong\.\n +Hint: Look\.$/m,
+  )
+  expect(stdout).toMatch(
+    /^1 +Instructor \(roster: Ann Hill\) +stuck .* task 2 of “A tour”\n +Task 2: Create it\n +It is \[2J wrong\.$/m,
+  )
+  expect(stdout).not.toContain('value-differs')
+})
+
+test('a learner is renamed, and removed only on purpose and from the class that was shown', async () => {
+  await using server = await scriptedServer({
+    'GET /api/class': { ...STATE, seats: [ANN] },
+    'POST /api/class/seats/1/name': { ...STATE, seats: [{ ...ANN, name: 'Ann Hill' }] },
+    'POST /api/class/seats/1/remove?class=c-1': STATE,
+  })
+  const renamed = await halab(['class', 'rename', '1', 'Ann', 'Hill'])
+  expect(renamed.stdout).toBe('The learner on seat 1 is now called Ann Hill.\n')
+  expect(server.asked[0]?.body).toEqual({ name: 'Ann Hill' })
+  expect((await halab(['class', 'remove', '1'])).stderr).toContain('--yes')
+  expect((await halab(['class', 'remove', '2', '--yes'])).stderr).toContain('unknown-seat')
+  expect(server.asked.filter(({ call }) => call.includes('remove'))).toEqual([])
+  const removed = await halab(['class', 'remove', '1', '--yes'])
+  expect(removed).toMatchObject({ status: 0, stdout: 'Instructor (seat 1) is removed.\n' })
+})
+
+test('--used-labs asks for fewer columns, and needs --csv', async () => {
+  await using _server = await scriptedServer({
+    'GET /api/class/export?format=csv&labs=used': 'Name',
+  })
+  expect((await halab(['class', 'export', '--csv', '--used-labs'])).stdout).toBe('Name')
+  expect((await halab(['class', 'export', '--used-labs'])).status).toBe(2)
 })
 
 test('more time counts from the end, or from now if the class is over', () => {

@@ -7,7 +7,7 @@ export interface ClassRoutes {
   state(): Promise<ClassState>
   post<T>(path: string, body?: unknown): Promise<T>
   /** Everything that belongs to the class, as a file; `csv` has only the results. */
-  export(format: 'json' | 'csv'): Promise<Buffer>
+  export(format: 'json' | 'csv', labs?: 'used'): Promise<Buffer>
 }
 
 /**
@@ -29,6 +29,7 @@ export async function connectClass(id?: string): Promise<ClassRoutes> {
   return {
     state: () => server.get<ClassState>(at('')).catch(explain),
     post: <T>(path: string, body?: unknown) => server.post<T>(at(path), body).catch(explain),
-    export: (format) => server.download(at('/export', { format })).catch(explain),
+    export: (format, labs) =>
+      server.download(at('/export', { format, ...(labs && { labs }) })).catch(explain),
   }
 }

@@ -47,6 +47,7 @@ export function addClassCommands(command: AddCommand, io: Io, end: End): void {
   addOverview(forClass(during), io, end)
   addMessages(forClass(during), io, end)
   addAccess(forClass(during), io, end)
+  addSeats(forClass(during), io, end)
   addLabs(during, io, end)
   addFiles(adderTo(parent, 'People and results:'), io, end)
 }
@@ -151,6 +152,25 @@ function addAccess(add: AddCommand, io: Io, end: End): void {
     })
 }
 
+function addSeats(add: AddCommand, io: Io, end: End): void {
+  const load = () => import('./people.ts')
+  const seatNumber = () =>
+    new Argument('<seat>', 'a number from `halab class show`').argParser(positiveNumber)
+  add('rename', 'change the name that others see of a learner')
+    .addArgument(seatNumber())
+    .addArgument(new Argument('<name...>', 'the new name'))
+    .action(async (seat: number, name: string[], options: ForClass) => {
+      end(await (await load()).renameLearner({ ...options, seat }, name.join(' '), io))
+    })
+  add('remove', 'end a learner’s labs and sessions, and delete the seat with its results')
+    .addArgument(seatNumber())
+    .option('--yes', 'do not ask')
+    .action(async (seat: number, options: ForClass & { yes?: boolean }) => {
+      using stop = stopSignals()
+      end(await (await load()).removeLearner({ ...options, seat }, io, stop.signal))
+    })
+}
+
 interface ClassFaultWords extends ForClass, FaultWords {
   readonly seat?: readonly number[]
 }
@@ -195,9 +215,12 @@ function addFiles(add: AddCommand, io: Io, end: End): void {
     })
   forClass(add)('export [file]', 'write the class with all people and results to a file')
     .option('--csv', 'write only the results, for a spreadsheet')
-    .action(async (file: string | undefined, options: ForClass & { csv?: true }) => {
-      end(await (await load()).exportClass({ file, ...options }, io))
-    })
+    .option('--used-labs', 'with --csv: leave out the labs that no learner has started')
+    .action(
+      async (file: string | undefined, options: ForClass & { csv?: true; usedLabs?: true }) => {
+        end(await (await load()).exportClass({ file, ...options }, io))
+      },
+    )
   add('import <file>', 'continue a class that was exported on another machine').action(
     async (file: string) => {
       end(await (await load()).importClass(file, io))

@@ -1,5 +1,6 @@
 /** Formats a class as a table of its learners, those who need attention first. */
 import type { ClassState, SeatStanding, SeatTask, SeatTile } from '../../../wire/class-api.ts'
+import { reasonPlace, taskTitle } from '../../../wire/task-words.ts'
 import { clockWords, counted, minutesSince, spanWords } from '../../../lib/words.ts'
 import { type Io, paint } from '../../output/io.ts'
 import { table } from '../../output/table.ts'
@@ -35,18 +36,36 @@ export function renderClass(state: ClassState, io: Io, nowMs: number, most = Inf
   const titles = ['SEAT', 'NAME', 'STATE', 'PROGRESS', 'TASKS', 'LESSON', 'NOTE'].map(bold)
   return [
     ...heading(state, bold, nowMs),
-    ...(message ? [`Message: “${oneLine(message.text)}”`] : []),
+    ...(message
+      ? [oneLine(`Message from ${message.from ?? 'Instructor'}: “${message.text}”`)]
+      : []),
     ...[labsLine(labs)].filter((line) => line !== ''),
-    ...reasons.map(({ seats: held, lab, task, code, hint }) => {
-      const where = `${counted(held.length, 'learner')}: ${bold(code)} (${lab}, ${task})`
-      return hint === null ? where : `${where}\n  ${oneLine(hint)}`
+    ...reasons.flatMap((reason) => {
+      const { seats: held, words, hint } = reason
+      const where = bold(oneLine(`${counted(held.length, 'learner')} on ${reasonPlace(reason)}`))
+      return [where, ...indented(words?.title, words?.why, hint && `Hint: ${hint}`)]
     }),
     '',
     seats.length > 0
-      ? table([titles, ...shown.map((seat) => row(seat, io, nowMs))])
+      ? withReasons(table([titles, ...shown.map((seat) => row(seat, io, nowMs))]), shown)
       : 'Nobody has joined yet.',
     ...(hidden > 0 ? [`… and ${hidden} more`] : []),
   ].join('\n')
+}
+
+const indented = (...lines: readonly (string | null | undefined)[]): readonly string[] =>
+  lines.flatMap((line) => (line ? `      ${oneLine(line)}` : []))
+
+/** Adds the task and its verdict below the row of each learner who needs attention. */
+function withReasons(rows: string, seats: readonly SeatTile[]): string {
+  return rows
+    .split('\n')
+    .flatMap((line, n) => {
+      const { current, standing } = seats[n - 1] ?? {}
+      if (!current || (standing !== 'stuck' && standing !== 'hand')) return line
+      return [line, ...indented(taskTitle(current), current.why)]
+    })
+    .join('\n')
 }
 
 function heading(
@@ -73,7 +92,7 @@ function row(seat: SeatTile, io: Io, nowMs: number): readonly string[] {
   const [word, colour] = STANDINGS[seat.standing]
   return [
     String(seat.seat),
-    oneLine(seat.name),
+    oneLine(seat.rosterName ? `${seat.name} (roster: ${seat.rosterName})` : seat.name),
     paint(io.stdout, colour, word),
     spanWords(minutesSince(seat.progressAt, nowMs)),
     seat.tasks.map(({ status }) => MARKS[status]).join('') || '–',
@@ -83,12 +102,13 @@ function row(seat: SeatTile, io: Io, nowMs: number): readonly string[] {
 }
 
 function notes(seat: SeatTile, nowMs: number): readonly string[] {
-  const { flag, tasks, trouble, selfReported, endsAt, standing } = seat
-  const open = tasks.find(({ status }) => status !== 'pass')
+  const { flag, current, trouble, selfReported, endsAt, standing } = seat
   return [
+    ...(current && standing !== 'done'
+      ? [oneLine(`task ${current.number} of “${current.labTitle}”`)]
+      : []),
     ...(flag?.note ? [`“${oneLine(flag.note)}”`] : []),
     ...(flag?.helper ? [`${oneLine(flag.helper)} is helping`] : []),
-    ...(open?.code && standing !== 'done' ? [open.code] : []),
     ...(trouble ? [oneLine(trouble)] : []),
     ...(endsAt ? [`until ${clockWords(endsAt, nowMs)}`] : []),
     ...(selfReported ? ['self-reported'] : []),

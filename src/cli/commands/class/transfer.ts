@@ -16,15 +16,19 @@ export interface ExportOptions {
   readonly file?: string
   /** Only the results, for a spreadsheet. */
   readonly csv?: true
+  /** With `csv`: only the labs that a learner has started. */
+  readonly usedLabs?: true
 }
 
 export async function exportClass(options: ExportOptions, io: Io): Promise<number> {
-  const { class: id, file, csv } = options
+  const { class: id, file, csv, usedLabs } = options
+  if (usedLabs && !csv)
+    throw new HalabError('usage', '--used-labs works only with --csv', { hint: 'Add --csv.' })
   if (csv && io.json && file === undefined)
     throw new HalabError('usage', '--csv does not print JSON', {
       hint: 'Leave out --json, or name a file for the results.',
     })
-  const content = await (await connectClass(id)).export(csv ? 'csv' : 'json')
+  const content = await (await connectClass(id)).export(csv ? 'csv' : 'json', usedLabs && 'used')
   if (file === undefined) {
     printWhole(io, content)
     return EXIT.done

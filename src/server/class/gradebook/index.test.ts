@@ -92,7 +92,7 @@ test('a maximum that a learner reports does not change the grades of others', ()
   ]
   const sheet = { ...SHEET, roster: null, entries }
   expect(gradebookOf(sheet, { format: 'csv', selfReported: 'count' }).content).toBe(
-    '\u{feff}Name,tour (of 3),Results\r\nAnn,2,checked\r\nEve,3,self-reported\r\n',
+    '\u{feff}Name,tour (of 3),Results,Total\r\nAnn,2,checked,2\r\nEve,3,self-reported,3\r\n',
   )
 })
 

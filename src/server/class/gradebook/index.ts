@@ -8,6 +8,7 @@ import type {
 } from '../../../wire/gradebook.ts'
 import { canvas } from './canvas.ts'
 import type { FormatFor } from './format.ts'
+import { withoutResults } from './without-results.ts'
 import { matchEntries, unsureWarnings } from './match.ts'
 import { moodle } from './moodle.ts'
 import { csv, json } from './plain.ts'
@@ -46,7 +47,13 @@ export function gradebookOf(sheet: Sheet, request: GradebookRequest): Gradebook 
   const ungraded = (sheet.ungraded ?? [])
     .filter(isChosen)
     .map(({ name, why }): LeftOut => ({ name, code: 'not-graded', why }))
-  const leftOut = [...ungraded, ...matched.leftOut, ...counted.leftOut, ...unknown]
+  const leftOut = [
+    ...ungraded,
+    ...matched.leftOut,
+    ...counted.leftOut,
+    ...unknown,
+    ...withoutResults({ ...sheet, entries }, labs),
+  ]
   const table = { ...scaled(rows, labs, request.outOf ?? format.outOf), leftOut }
   const written = new Set(rows.map(({ person }) => person))
   return {

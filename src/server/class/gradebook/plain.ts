@@ -3,18 +3,19 @@ import type { RosterPerson } from '../../../wire/class-api.ts'
 import { type GradebookFile, IDENTIFIERS } from '../../../wire/gradebook.ts'
 import { type Cell, csvOf } from '../../../lib/csv.ts'
 import type { FormatFor } from './format.ts'
+import { GRADEBOOK_LIMITS } from './limits.ts'
 import { isSelfReported, resultIn } from './sheet.ts'
 
 const TITLES = { email: 'Email', number: 'Number', login: 'Login' } as const
 
-interface Line {
+export interface Line {
   readonly person: RosterPerson
   /** One for each lab. */
   readonly points: readonly Cell[]
-  readonly isSelfReported: boolean
+  readonly results: 'checked' | 'self-reported' | 'no result' | 'not joined'
 }
 
-/** The name, the identifiers that `listed` has, the points in each lab, and whether they were checked. */
+/** The name, the identifiers that `listed` has, the points in each lab, whether they were checked, and their sum. */
 export function spreadsheet(
   titles: readonly string[],
   lines: readonly Line[],
@@ -22,12 +23,19 @@ export function spreadsheet(
 ): string {
   const fields = IDENTIFIERS.filter((field) => listed.some((person) => person[field] !== null))
   return csvOf([
-    ['Name', ...fields.map((field) => TITLES[field]), ...titles, 'Results'],
-    ...lines.map(({ person, points, isSelfReported: isOwn }) => [
+    ['Name', ...fields.map((field) => TITLES[field]), ...titles, 'Results', 'Total'],
+    ...lines.map(({ person, points, results }) => [
       ...[person.name, ...fields.map((field) => person[field] ?? ''), ...points],
-      isOwn ? 'self-reported' : 'checked',
+      results,
+      totalOf(points),
     ]),
   ])
+}
+
+function totalOf(points: readonly Cell[]): Cell {
+  const numbers = points.filter((cell) => typeof cell === 'number')
+  if (numbers.length === 0) return ''
+  return Number(numbers.reduce((a, b) => a + b).toFixed(GRADEBOOK_LIMITS.decimals))
 }
 
 export const csv: FormatFor = (_, people) => ({
@@ -38,7 +46,7 @@ export const csv: FormatFor = (_, people) => ({
       rows.map((row) => ({
         person: row.person,
         points: columns.map((column) => resultIn(row, column)?.score ?? ''),
-        isSelfReported: isSelfReported(row),
+        results: isSelfReported(row) ? 'self-reported' : 'checked',
       })),
       people,
     ),

@@ -8,6 +8,8 @@ export interface Sheet {
   /** Null if there is no roster. */
   readonly roster: readonly RosterPerson[] | null
   readonly entries: readonly Entry[]
+  /** For a class: the people of the roster who have no seat. */
+  readonly absent?: readonly RosterPerson[]
   /** Work that has no result. */
   readonly ungraded?: readonly (Omit<LeftOut, 'code'> & { readonly lab: string })[]
 }
@@ -23,6 +25,8 @@ export interface Entry {
   readonly canvasId?: string
   /** Set for submissions. One learner's may have another name in each lab. */
   readonly isSubmitted?: true
+  /** Set for seats: the labs that the learner has started, with or without points. */
+  readonly started?: readonly string[]
   readonly results: readonly GradebookResult[]
 }
 

@@ -1,7 +1,9 @@
 /** How many more labs fit into the place where they run: this machine, or a cluster. */
 import type { ErrorBody } from '../../../lib/errors.ts'
 import type { ClusterRoom } from '../../../lab/engines/pods/template.ts'
+import { manualPage } from '../../../lib/manual.ts'
 import { moreMemoryHint } from '../../../lib/resources.ts'
+import { counted } from '../../../lib/words.ts'
 import { LAB_LIMITS } from './limits.ts'
 import { bootsAtOnce, type Room, roomFor } from '../../../lab/engines/room.ts'
 
@@ -11,8 +13,8 @@ export interface Capacity {
   /** Whether prepared labs have to be ended, because the labs of learners need their memory. */
   readonly isPressed: boolean
   roomFor(labBytes: number, labs: LabCounts): Room
-  /** Says that there is no room for this many labs. */
-  shortage(count: number): ErrorBody
+  /** Says that there is no room for another lab. */
+  shortage(): ErrorBody
 }
 
 interface LabCounts {
@@ -21,13 +23,16 @@ interface LabCounts {
   readonly all: number
 }
 
-const moreLabs = (count: number): string => (count === 1 ? 'another lab' : `${count} more labs`)
+const LAPTOPS = `Learners can also run their labs on their own laptops, with \`halab join\`. See ${manualPage('sizing')}.`
 
-/** Says that the labs in use leave no CPU for this many labs. */
-export const cpuShortage = (count: number): ErrorBody => ({
+/** Says that the labs in use leave no CPU for another one or, with `maxLabs`, that they have reached this limit. */
+export const cpuShortage = (maxLabs: number | null): ErrorBody => ({
   code: 'no-cpu',
-  message: `This machine has no CPU left for ${moreLabs(count)}`,
-  hint: 'A learner gets a lab when another one is ended or paused. HALAB_MAX_LABS sets another limit when the server starts. Learners can also run their labs on their own laptops, with `halab join`.',
+  message:
+    maxLabs === null
+      ? 'This machine has no CPU left for another lab'
+      : `The server was started with a limit of ${counted(maxLabs, 'running lab')}`,
+  hint: `A learner gets a lab when another one is ended or paused. \`HALAB_MAX_LABS\` sets another limit when the server starts. ${LAPTOPS}`,
 })
 
 export function machineCapacity(freeBytes: number, cores: number, usedCores: number): Capacity {
@@ -35,10 +40,10 @@ export function machineCapacity(freeBytes: number, cores: number, usedCores: num
     bootsAtOnce: bootsAtOnce(cores, usedCores),
     isPressed: freeBytes < LAB_LIMITS.pressureBytes,
     roomFor: (labBytes, { booting }) => roomFor(labBytes, { freeBytes, cores, booting, usedCores }),
-    shortage: (count) => ({
+    shortage: () => ({
       code: 'no-memory',
-      message: `This machine has no memory for ${moreLabs(count)}`,
-      hint: `A learner gets a lab when another one is ended. ${moreMemoryHint()} Learners can also run their labs on their own laptops, with \`halab join\`.`,
+      message: 'This machine has no memory for another lab',
+      hint: `A learner gets a lab when another one is ended. ${moreMemoryHint()} ${LAPTOPS}`,
     }),
   }
 }
@@ -52,9 +57,9 @@ export function clusterCapacity(room: ClusterRoom): Capacity {
       if (Math.max(room.used, all) >= room.labs) return 'full'
       return booting < room.bootsAtOnce ? 'free' : 'busy'
     },
-    shortage: (count) => ({
+    shortage: () => ({
       code: 'cluster-full',
-      message: `The quota in the cluster has no room for ${moreLabs(count)}`,
+      message: 'The quota in the cluster has no room for another lab',
       hint: 'A learner gets a lab when another one is ended. `halab cluster install --labs N` raises the quota.',
     }),
   }

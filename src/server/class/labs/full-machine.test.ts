@@ -188,3 +188,9 @@ test('only learners for whom there is memory get an estimate', async () => {
     expect.stringContaining('full with 2 labs'),
   ])
 })
+
+test('a limit that was set for the server is not blamed on the CPU', async () => {
+  const { wait, state } = crowd({ maxLabs: 2 })
+  await wait(60_000, 10_000)
+  expect(state().trouble?.message).toBe('The server was started with a limit of 2 running labs')
+})

@@ -162,16 +162,16 @@ export function createSupply(options: SupplyOptions): Supply {
     if (capacity.isPressed) makeRoom(byNeed)
     const wanted = missing.filter((lab) => !failureOf(lab) && !uninstalled.has(lab))
     shortage = null
-    for (const [index, lab] of wanted.entries()) {
-      const [room, count] = [roomFor(lab), wanted.length - index]
+    for (const lab of wanted) {
+      const room = roomFor(lab)
       // A lab that is prepared takes its share of the CPU until it is paused.
       const boots = [...preparing(), lab]
       if (room === 'free' && cpu.fitting(boots) === boots.length) {
         start(lab)
         continue
       }
-      if (cpu.fitting([lab]) === 0) shortage = cpuShortage(count)
-      else if (room === 'full' && !makeRoom(spare)) shortage = capacity.shortage(count)
+      if (cpu.fitting([lab]) === 0) shortage = cpuShortage(runs.cpu?.now.maxLabs ?? null)
+      else if (room === 'full' && !makeRoom(spare)) shortage = capacity.shortage()
       return
     }
   }

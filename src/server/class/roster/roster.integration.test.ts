@@ -42,9 +42,9 @@ test('a roster is shown before it is saved, and a second one only adds and updat
   await join({ identifier: '00123', name: 'Jo' })
   const results = await own.api(owner, 'GET', '/api/class/export?format=csv')
   expect(results.text.split('\r\n').slice(1, 4)).toEqual([
-    'Ann Hill,ann@example.org,00124,checked',
-    'Ben Ray,ben@example.org,00125,checked',
-    'Jörg Müller,,00123,checked',
+    'Ann Hill,ann@example.org,00124,no result,',
+    'Ben Ray,ben@example.org,00125,no result,',
+    'Jörg Müller,,00123,no result,',
   ])
 })
 

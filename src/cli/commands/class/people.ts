@@ -1,0 +1,62 @@
+/** What an instructor does with one learner's seat. */
+import { HalabError } from '../../../lib/errors.ts'
+import type { ClassState } from '../../../wire/class-api.ts'
+import { EXIT } from '../../exit.ts'
+import { answer } from '../../output/ask.ts'
+import { type Io, note, print, printJson } from '../../output/io.ts'
+import { connectClass } from './connect.ts'
+import { oneLine } from './words.ts'
+
+interface Seat {
+  /** Id of the class; undefined for the one that the server chooses. */
+  readonly class?: string | undefined
+  readonly seat: number
+}
+
+export async function renameLearner(
+  { class: id, seat }: Seat,
+  name: string,
+  io: Io,
+): Promise<number> {
+  const state = await (await connectClass(id)).post<ClassState>(`/seats/${seat}/name`, { name })
+  if (io.json) printJson(io, state)
+  else print(io, `The learner on seat ${seat} is now called ${nameOn(state, seat)}.`)
+  return EXIT.done
+}
+
+/**
+ * Removes a learner, after a question on the terminal unless `yes`. Returns 1 if the answer is no. Throws `usage` if
+ * there is no terminal to ask on.
+ */
+export async function removeLearner(
+  { class: id, seat, yes }: Seat & { readonly yes?: boolean },
+  io: Io,
+  signal: AbortSignal,
+): Promise<number> {
+  const before = await (await connectClass(id)).state()
+  const who = `${nameOn(before, seat)} (seat ${seat})`
+  if (!yes && !io.stdin.isTTY)
+    throw new HalabError('usage', 'There is no terminal to ask whether you are sure', {
+      hint: 'Add --yes to remove the learner without a question.',
+    })
+  const question = `Remove ${who} from “${oneLine(before.title)}”? Their labs end, and their results are deleted.
+This cannot be undone. Type yes to remove: `
+  if (!yes && (await answer(question, io, signal)) !== 'yes') {
+    note(io, 'Nobody was removed.')
+    return EXIT.no
+  }
+  // Another class may have been opened since the question, so the id is given in any case.
+  const state = await (await connectClass(before.id)).post<ClassState>(`/seats/${seat}/remove`)
+  if (io.json) printJson(io, state)
+  else print(io, `${who} is removed.`)
+  return EXIT.done
+}
+
+/** Throws `unknown-seat`. */
+function nameOn({ seats }: ClassState, seat: number): string {
+  const found = seats.find((each) => each.seat === seat)
+  if (found) return oneLine(found.name)
+  throw new HalabError('unknown-seat', `There is no learner on seat ${seat}`, {
+    hint: '`halab class show` lists the learners with their seats.',
+  })
+}
