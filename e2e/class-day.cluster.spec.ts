@@ -209,7 +209,7 @@ test('a class from its opening to the export of its results', async ({
     const result = header.indexOf('tour (of 3)')
     expect(rows.map((row) => [row[0], row[result]])).toEqual([
       ['Ann', '1'],
-      ['Ben', ''],
+      ['Ben', '0'],
     ])
   })
 })

@@ -1,6 +1,6 @@
 /** The class page: with real people on the real server, and with a class of 60 that exists only in the browser. */
 import type { Page } from '@playwright/test'
-import type { ClassState } from '../src/wire/class-api.ts'
+import type { ClassState, OpenedClass } from '../src/wire/class-api.ts'
 import { choose, joinClass, openClass, sendOpening, tile } from './support/class.ts'
 import { bigClass, FakeClass } from './support/fake-class.ts'
 import { watchFakeLab } from './support/fake-lab.ts'
@@ -55,7 +55,9 @@ test('a reason, a standing or a name shows only the learners to whom it applies'
 }) => {
   const fake = await openBigClass(page)
   const [reason] = fake.state.reasons
-  const pressed = page.getByRole('button', { name: /learners: has-quorum/ })
+  const pressed = page.getByRole('button', {
+    name: /learners on task 4 of “Quorum, lost and regained”/,
+  })
   await expect(pressed).toContainText(`${reason?.seats.length ?? 0} learners`)
   await expect(pressed).toContainText('Two of three members must be down.')
   await pressed.click()
@@ -70,6 +72,47 @@ test('a reason, a standing or a name shows only the learners to whom it applies'
   await expect(page.locator('.seats-none')).toHaveText('None of the 60 learners matches.')
   await page.getByRole('button', { name: '9 stuck' }).click()
   expect(await names(page)).toEqual(['Zoë', 'Zoë M.'])
+})
+
+test('tiles and notices are in words, and a learner can be renamed and removed', async ({
+  page,
+}) => {
+  const stuck = bigClass().seats.find(({ standing }) => standing === 'stuck')
+  if (!stuck?.current) throw new Error('The class has no learner who is stuck')
+  const why = 'It has the value <img src=x>. See /manual/teaching/ (docs/teaching.md).'
+  const current = { ...stuck.current, why }
+  const hint = 'Raise `HALAB_MAX_LABS`. See /manual/sizing/ (docs/sizing.md).'
+  const trouble = { code: 'no-cpu', message: 'The server has a limit', hint }
+  const warnings = [{ code: 'class-limits', message: 'Labs have no memory limit' }]
+  const opened: Partial<OpenedClass> = {
+    seats: [{ ...stuck, seat: 3, name: 'Instructor', rosterName: 'Ann Hill', current }],
+    labs: { ready: {}, starting: 0, waiting: 1, trouble },
+    warnings,
+  }
+  const fake = await openBigClass(page, opened)
+  await expect(page).toHaveTitle(/^High availability, autumn class/)
+  await expect(page.locator('.class-notice p')).toHaveText([
+    'Labs have no memory limit.',
+    'Learners who are waiting for a lab: 1.',
+    'Labs cannot be started: The server has a limit. Raise HALAB_MAX_LABS. See the manual.',
+  ])
+  await expect(page.locator('.class-notice a')).toHaveAttribute('href', '/manual/sizing/')
+  const shown = tile(page, 'Instructor')
+  for (const words of ['Roster: Ann Hill', current.labTitle, current.title, why])
+    await expect(shown).toContainText(words)
+  await expect(shown.locator('a, img')).toHaveCount(0)
+
+  const dialog = page.getByRole('dialog')
+  await choose(page, 'Instructor', 'Rename')
+  await expect(dialog.getByLabel('Name')).toBeFocused()
+  await page.keyboard.press('Enter')
+  await expect(dialog).toBeHidden()
+  await choose(page, 'Instructor', 'Remove')
+  await expect(dialog.getByRole('button', { name: 'Cancel' })).toBeFocused()
+  await expectAccessible(page)
+  await dialog.getByRole('button', { name: 'Remove the learner' }).press('Enter')
+  await expect(dialog).toBeHidden()
+  expect(fake.asked).toEqual(['seats/3/name {"name":"Ann Hill"}', 'seats/3/remove {}'])
 })
 
 test('the focus stays on a learner whose tile moves, and on an open menu', async ({ page }) => {
@@ -205,7 +248,13 @@ test('a lab that a learner shows can be seen, but not changed', async ({ page })
     await expect(page.getByRole('button', { name, exact: true })).toBeHidden()
   await leader.press('Enter')
   await page.getByRole('menuitem', { name: 'Kill (SIGKILL)' }).click()
-  await expect(page.locator('.error-box code')).toHaveText('only-looking')
+  await expect(page.locator('.error-words p')).toHaveText([
+    'This lab belongs to a learner, who lets you see it',
+    'Tell the learner what to do.',
+  ])
+  await expect(page).toHaveTitle('Ben, seat 7 · HA day · tour-demo | halab')
+  await expect(page.locator('.head-whose')).toHaveText('Ben, seat 7 · HA day')
+  await expect(page.locator('.node.workstation')).toContainText('Ben, kubectl')
   expect(lab.asked).toEqual([])
 })
 
@@ -225,7 +274,7 @@ test('an instructor opens a class, helps, watches with consent, and closes it', 
   await expect(page.locator('.class-head h2')).toHaveText('HA <b>day</b>')
   await expect(page.locator('.seats-none')).toContainText('No learner has joined yet.')
   await expect(link).toBeVisible()
-  await expect(page.locator('.class-notice a')).toHaveAttribute('href', '/manual/teaching/')
+  await expect(page.locator('.class-notice a').first()).toHaveAttribute('href', '/manual/teaching/')
 
   const code = await page.locator('.class-code').innerText()
   const ann = await joinClass(origin, code, 'Ann')
@@ -257,6 +306,7 @@ test('an instructor opens a class, helps, watches with consent, and closes it', 
 
   await page.getByRole('button', { name: 'Lesson' }).click()
   await dialog.getByLabel('Lesson').selectOption('Quorum')
+  await expect(dialog.locator('code')).toHaveText(['etcd/quorum', 'etcd-quorum'])
   await dialog.getByRole('button', { name: 'Offer this lesson' }).click()
   await expect(page.locator('.class-lesson')).toHaveText('Quorum')
   await page.getByRole('button', { name: 'Message' }).click()

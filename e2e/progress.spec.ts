@@ -158,7 +158,7 @@ test('progress can be exported, reset and imported again, and a wrong file chang
     [{ ...LEARNER, labs: [{ ...LEARNER.labs[0], score: 9 }] }, 'bad-progress-file'],
   ] as const) {
     await importFile(page, file)
-    await expect(page.locator('keep-progress .error-box code')).toHaveText(code)
+    await expect(page.locator('keep-progress .error-words')).toHaveAttribute('data-code', code)
     await expect(lesson(page, 'start/welcome').locator('.standing')).toHaveText('open')
   }
   await expect(page.locator('keep-progress .error-box')).toContainText('file.labs.0.score')

@@ -39,7 +39,7 @@ test('the reason why a lab could not start is shown next to its lesson', async (
   await page.goto(await halab.link('/'))
   const row = page.locator('.course li').filter({ hasText: 'Welcome' })
   await row.getByRole('button', { name: /^Start lab/ }).click()
-  await expect(row.getByRole('alert')).toHaveText('only 300 MiB are free: end another lab')
+  await expect(row.getByRole('alert')).toHaveText('only 300 MiB are free. end another lab.')
   await expect(row.getByRole('button', { name: /^Start lab/ })).toBeVisible()
   complaints.length = 0
 })

@@ -63,6 +63,20 @@ const TASKS = [
   ['bring-one-back', 'no-quorum'],
 ] as const
 
+/** A task of that lab in words. */
+function wordsOf(task: string) {
+  const number = TASKS.findIndex(([id]) => id === task) + 1
+  return {
+    number,
+    title:
+      number === 4
+        ? 'Take two members down, and watch a write fail'
+        : 'Take one member down, and write',
+    labTitle: 'Quorum, lost and regained',
+    why: 'At least two of the three members are still running, so `etcd` accepts writes. Stop another member.',
+  }
+}
+
 /** Standings in the order of the server, with the number of learners out of 60. */
 const CROWD: readonly (readonly [SeatStanding, number])[] = [
   ['hand', 4],
@@ -90,6 +104,7 @@ export function bigClass(change: Partial<ClassState> = {}): ClassState {
     code,
     seats: held(code),
     hint,
+    words: wordsOf(task),
   })
   return {
     id: 'c1',
@@ -125,6 +140,7 @@ function seatOf(standing: SeatStanding, index: number): SeatTile {
   const isDone = standing === 'done'
   const passed = isDone ? TASKS.length : ([2, 3, 3, 2, 4, 3, 5][index % 7] ?? 0)
   const seat = ((index * 37) % 60) + 1
+  const [id] = TASKS[passed] ?? []
   const notes = [
     'Why does etcdctl hang after the second power-off?',
     'kubectl: connection refused',
@@ -144,6 +160,7 @@ function seatOf(standing: SeatStanding, index: number): SeatTile {
       if (n < passed) return { id, status: 'pass', code: null }
       return { id, status: n === passed && index % 3 > 0 ? 'fail' : 'open', code }
     }),
+    ...(id && { current: { id, ...wordsOf(id), isTried: index % 3 > 0 } }),
     passed: isDone ? ['etcd-quorum'] : [],
     progressAt: ago(standing === 'working' ? index % 11 : 14 + (index % 40)),
     flag:

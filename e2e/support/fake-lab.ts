@@ -94,9 +94,10 @@ export async function watchFakeLab(page: Page, halab: Halab, lab: FakeLab): Prom
     const response = await route.fetch()
     await route.fulfill({ response, json: { role: 'learner', person, classTitle: 'HA day' } })
   })
+  const shownBy = { name: 'Ben', seat: 7, classTitle: 'HA day' }
   // The lab is not among the helper's own.
   await page.route('**/api/runs', (route) => route.fulfill({ json: [] }))
-  await page.route(`**/api/runs/${NAME}`, (route) => route.fulfill({ json: SHOWN }))
+  await page.route(`**/api/runs/${NAME}`, (route) => route.fulfill({ json: { ...SHOWN, shownBy } }))
   return openFakeLab(page, link.href, lab)
 }
 

@@ -1,10 +1,10 @@
 /** Dialogs for what every learner sees: a message, and the lesson that the class is on. */
 import { CLASS_INPUT } from '../../wire/class-limits.ts'
-import { el } from '../elements/dom.ts'
+import { el, setWords } from '../elements/dom.ts'
 import type { Desk } from './desk.ts'
 import { openDialog } from './dialog.ts'
 import { field, lessonSelect, select } from './fields.ts'
-import { chosenLessons } from './seats.ts'
+import { chosenLessons, lessonOf } from './seats.ts'
 
 export function openMessageDialog(desk: Desk) {
   const text = el('textarea', {
@@ -39,6 +39,18 @@ export function openMessageDialog(desk: Desk) {
 export function openLessonDialog(desk: Desk) {
   const { lesson, lessons } = desk.state()
   const choice = lessonSelect(chosenLessons(desk.course, lessons), lesson)
+  const ids = el('p', { class: 'field-note' })
+  const showIds = () => {
+    const { id, lab } = lessonOf(desk.course, choice.value) ?? {}
+    const module = choice.selectedOptions[0]?.closest('optgroup')?.label
+    const ofLab = lab ? `, and its lab \`${lab}\`` : ''
+    setWords(
+      ids,
+      id ? `Module: ${module ?? ''}. In commands, this lesson is called \`${id}\`${ofLab}.` : '',
+    )
+  }
+  choice.addEventListener('change', showIds)
+  showIds()
   openDialog({
     title: 'Offer a lesson',
     content: [
@@ -47,6 +59,7 @@ export function openLessonDialog(desk: Desk) {
         choice,
         'Learners get a link to it, and can first finish what they are doing. Those who join later start there.',
       ),
+      ids,
     ],
     accept: 'Offer this lesson',
     action: async () => {

@@ -35,7 +35,7 @@ export function openClassMenu(desk: Desk, anchor: HTMLElement) {
 /** The server sends the file as a download, so the page stays open. */
 function exportClass(id: string, format: 'csv' | 'json') {
   const link = document.createElement('a')
-  link.href = `/api/class/export?class=${encodeURIComponent(id)}&format=${format}`
+  link.href = `/api/class/export?class=${encodeURIComponent(id)}&format=${format}&labs=used`
   link.download = ''
   link.click()
 }

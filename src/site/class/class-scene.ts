@@ -45,6 +45,7 @@ export function classScene(options: SceneOptions, signal: AbortSignal): HTMLElem
     const isFirst = state === undefined
     arrived(next)
     state = next
+    document.title = `${next.title} | Class | halab`
     stateAt = exactTime(new Date())
     if (isFirst) open()
     else draw?.(next)

@@ -2,9 +2,9 @@
 import type { ClassState } from '../../wire/class-api.ts'
 import { counted } from '../../lib/words.ts'
 import { el } from '../elements/dom.ts'
-import { setLinkedText } from '../elements/manual-links.ts'
 import { coursePanel } from '../lti/course-panel.ts'
 import { classHead } from './class-head.ts'
+import { classNotices } from './class-notices.ts'
 import { commonReasons } from './common-reasons.ts'
 import type { Desk } from './desk.ts'
 import { helpLine } from './help-line.ts'
@@ -12,7 +12,6 @@ import { sendingLine } from './outbox/sending-line.ts'
 import { seatFilters } from './seat-filters.ts'
 import { seatGrid } from './seat-grid.ts'
 import { currentFilter, NO_FILTER, seatsShown, type SeatFilter } from './seats.ts'
-import { noticeWords } from './notice-words.ts'
 
 export interface ClassView {
   readonly element: HTMLElement
@@ -27,7 +26,7 @@ export function classView(desk: Desk): ClassView {
     render(desk.state())
   }
   const head = classHead(desk)
-  const notice = el('p', { class: 'class-notice', role: 'status' })
+  const notice = classNotices(desk)
   const sending = sendingLine(desk)
   const help = helpLine(desk)
   const reasons = commonReasons(change)
@@ -39,7 +38,7 @@ export function classView(desk: Desk): ClassView {
     filter = currentFilter(filter, state)
     const shown = seatsShown(state, filter)
     head.show(state)
-    setLinkedText(notice, noticeWords(state, desk.person).join(' '))
+    notice.show(state)
     sending.show(state)
     help.show(state.seats)
     help.element.hidden = state.closedAt !== null
@@ -58,7 +57,7 @@ export function classView(desk: Desk): ClassView {
       'div',
       { class: 'class-view' },
       head.element,
-      notice,
+      notice.element,
       sending.element,
       el('div', { class: 'class-now' }, help.element, reasons.element),
       filters.element,

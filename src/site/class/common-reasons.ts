@@ -1,5 +1,6 @@
 /** The reasons that hold several learners up, with the lab's hints. Pressing one shows only these learners. */
 import type { CommonReason } from '../../wire/class-api.ts'
+import { reasonPlace } from '../../wire/task-words.ts'
 import { counted } from '../../lib/words.ts'
 import { button, el, setAttributes, setText, setWords } from '../elements/dom.ts'
 import { keyedList, type Row } from './keyed-list.ts'
@@ -32,17 +33,18 @@ export function commonReasons(change: (change: Partial<SeatFilter>) => void): Co
   const row = (reason: CommonReason): Row<CommonReason> => {
     const key = reasonKey(reason)
     const people = el('strong')
+    const task = el('span', { class: 'reason-hint' })
+    const why = el('span', { class: 'reason-why' })
     const hint = el('span', { class: 'reason-hint' })
     const toggle = button('', 'reason', () => change({ reason: chosen === key ? null : key }))
-    toggle.append(
-      el('span', { class: 'reason-head' }, people, ' ', el('code', {}, reason.code)),
-      hint,
-    )
+    toggle.append(el('span', { class: 'reason-head' }, people), task, why, hint)
     return {
       element: el('li', {}, toggle),
       show(now) {
-        setText(people, `${counted(now.seats.length, 'learner')}:`)
-        setWords(hint, now.hint ?? `In the task ${now.task} of the lab ${now.lab}.`)
+        setText(people, `${counted(now.seats.length, 'learner')} on ${reasonPlace(now)}`)
+        setText(task, now.words?.title ?? '')
+        setWords(why, now.words?.why ?? '')
+        setWords(hint, now.hint === null ? '' : `Hint: ${now.hint}`)
         setAttributes(toggle, { 'aria-pressed': String(chosen === key) })
       },
     }

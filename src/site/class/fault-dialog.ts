@@ -9,7 +9,7 @@ import {
   rangeWords,
 } from '../../wire/faults.ts'
 import { counted } from '../../lib/words.ts'
-import { el } from '../elements/dom.ts'
+import { coded, el } from '../elements/dom.ts'
 import type { Desk } from './desk.ts'
 import { openDialog } from './dialog.ts'
 import { field, select } from './fields.ts'
@@ -108,7 +108,9 @@ function resultWords(
     el(
       'ul',
       {},
-      ...failed.map(({ seat, error }) => el('li', {}, `Not for ${nameOf(seat)}: ${error.message}`)),
+      ...failed.map(({ seat, error }) =>
+        el('li', {}, `Not for ${nameOf(seat)}: `, ...coded(error.message)),
+      ),
     ),
   ]
 }

@@ -13,7 +13,7 @@ export function openLabsDialog(desk: Desk) {
   const known = new Map(labState().labs.map(({ id, title }) => [id, title]))
   const options = oneForEachLab(
     chosenLessons(desk.course, lessons).flatMap((module) => module.lessons),
-  ).map(({ lab, title }) => [lab, known.get(lab) ?? title] as const)
+  ).map(({ lab, title }) => [lab, `${known.get(lab) ?? title} (${lab})`] as const)
   const lab = select(options, lessonOf(desk.course, lesson)?.lab)
   const count = el('input', {
     type: 'number',

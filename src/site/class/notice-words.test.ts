@@ -29,7 +29,8 @@ test('a full machine and a full class are reported', () => {
   const full = { ...quiet, seatLimit: 1, labs: { ready: {}, starting: 2, waiting: 3, trouble } }
   expect(noticeWords(full, owner)).toEqual([
     'All seats are taken (1 of 1).',
-    'Labs that are starting: 2. Learners who are waiting for a lab: 3. Labs cannot be started: Only 300 MiB are free. End a lab.',
+    'Labs that are starting: 2. Learners who are waiting for a lab: 3.',
+    'Labs cannot be started: Only 300 MiB are free. End a lab.',
   ])
 })
 
@@ -37,5 +38,21 @@ test('a closed class says only when its data is deleted', () => {
   const closed = { ...quiet, closedAt: '2026-12-23T12:00:00.000Z', seatLimit: 1 }
   expect(noticeWords(closed, owner)).toEqual([
     'The class is closed, and its labs are paused. Its data is deleted on 6 Jan 2027.',
+  ])
+})
+
+test('a full server is not said to hold learners up while none is waiting', () => {
+  const trouble = { code: 'no-cpu', message: 'This machine has no CPU left for another lab' }
+  expect(noticeWords({ ...quiet, labs: { ...quiet.labs, trouble } }, owner)).toEqual([
+    'No learner is waiting, but no more labs can be started in advance: This machine has no CPU left for another lab.',
+  ])
+})
+
+test('a warning about the machine and a message with its sender have a line each', () => {
+  const message = { id: 'm', text: 'Break', from: 'Maria', at: quiet.forgetAt, until: null }
+  const warning = { code: 'class-limits', message: 'Labs have no limit', hint: 'Delegate one.' }
+  expect(noticeWords({ ...quiet, message }, owner, [warning])).toEqual([
+    'Labs have no limit. Delegate one.',
+    'Everyone sees: “Break” (from Maria)',
   ])
 })

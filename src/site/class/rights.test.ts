@@ -27,10 +27,17 @@ test('a lab can be opened only after the learner has agreed', () => {
   expect(seatActions(helper, { ...asked, watching: 'watches' }, open)).toEqual(['open', 'unwatch'])
 })
 
-test('instructors can also give time, a new code and a fault', () => {
+test('instructors can also give time, a new code, a name and a fault, and remove a learner', () => {
   const busy = learner(1, { run: 'tour-1' })
-  expect(seatActions(instructor, busy, open)).toEqual(['watch', 'extend', 'return', 'fault'])
-  expect(seatActions(instructor, busy, closed)).toEqual(['extend', 'return'])
+  expect(seatActions(instructor, busy, open)).toEqual([
+    'watch',
+    'extend',
+    'return',
+    'rename',
+    'fault',
+    'remove',
+  ])
+  expect(seatActions(instructor, busy, closed)).toEqual(['extend', 'return', 'rename', 'remove'])
   expect(classActions(instructor, closed)).toEqual([
     'settings',
     'results',

@@ -16,7 +16,9 @@ export type SeatAction =
   | 'unwatch'
   | 'extend'
   | 'return'
+  | 'rename'
   | 'fault'
+  | 'remove'
 
 /** The actions for one learner, in the order of the menu. */
 export function seatActions(
@@ -38,7 +40,9 @@ export function seatActions(
     // Without an end, nobody needs more time.
     ['extend', leads && endsAt !== null],
     ['return', leads],
+    ['rename', leads],
     ['fault', leads && run !== null && isOpen],
+    ['remove', leads],
   ]
   return possible.filter(([, may]) => may).map(([action]) => action)
 }

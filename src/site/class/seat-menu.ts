@@ -4,6 +4,7 @@ import { openMenu, type MenuItem } from '../elements/menu.ts'
 import type { Desk } from './desk.ts'
 import { openFaultDialog } from './fault-dialog.ts'
 import { openReturnDialog } from './code-dialogs.ts'
+import { openRemoveDialog, openRenameDialog } from './seat-dialogs.ts'
 import { seatActions, type SeatAction } from './rights.ts'
 
 /** Time that one click gives to a learner, or to the class. */
@@ -48,6 +49,10 @@ function itemOf(desk: Desk, seat: SeatTile, action: SeatAction): MenuItem {
       return send(`${EXTRA_MINUTES} more minutes`, 'extend', { minutes: EXTRA_MINUTES })
     case 'return':
       return { label: 'New return code', danger: false, action: () => openReturnDialog(desk, seat) }
+    case 'rename':
+      return { label: 'Rename', danger: false, action: () => openRenameDialog(desk, seat) }
+    case 'remove':
+      return { label: 'Remove', danger: true, action: () => openRemoveDialog(desk, seat) }
     case 'fault':
       return { label: 'Inject a fault', danger: true, action: () => openFaultDialog(desk, seat) }
   }

@@ -1,13 +1,14 @@
 /** One learner in the class view. */
 import type { SeatTask, SeatTile } from '../../wire/class-api.ts'
+import { taskTitle } from '../../wire/task-words.ts'
 import { minutesSince, spanWords } from '../../lib/words.ts'
-import { button, el, setAttributes, setText } from '../elements/dom.ts'
+import { button, coded, el, setAttributes, setText, setWords } from '../elements/dom.ts'
 import { labState } from '../lab-state/store.ts'
 import type { Desk } from './desk.ts'
 import type { Row } from './keyed-list.ts'
 import { openSeatMenu, watchPath } from './seat-menu.ts'
 import { lessonTitle } from './seats.ts'
-import { flagWords, STANDINGS, tasksWords, taskWords } from './words.ts'
+import { flagWords, STANDINGS, tasksWords, taskWords, whyWords } from './words.ts'
 
 export function seatTile(desk: Desk, { seat }: SeatTile): Row<SeatTile> {
   const id = `seat-${seat}`
@@ -19,13 +20,16 @@ export function seatTile(desk: Desk, { seat }: SeatTile): Row<SeatTile> {
   const lesson = el('p', { class: 'seat-lesson' })
   const dots = el('span', { class: 'seat-dots', 'aria-hidden': 'true' })
   const results = el('span', { class: 'sr-only' })
-  // The screen reader already hears this code with the results.
-  const why = el('p', { class: 'seat-why', 'aria-hidden': 'true', translate: 'no' })
+  const listed = el('p', { class: 'seat-listed' })
+  const lab = el('span', { class: 'seat-lab' })
+  const task = el('p', { class: 'seat-task' })
+  const why = el('p', { class: 'seat-why' })
   const note = el('p', { class: 'seat-note' })
   const marks = el('p', { class: 'seat-marks' })
   const facts = el(
     'div',
     { class: 'seat-facts', id },
+    listed,
     el(
       'p',
       { class: 'seat-standing' },
@@ -38,7 +42,8 @@ export function seatTile(desk: Desk, { seat }: SeatTile): Row<SeatTile> {
       ),
     ),
     lesson,
-    el('p', {}, dots, results),
+    el('p', { class: 'seat-results' }, dots, results, lab),
+    task,
     why,
     note,
     marks,
@@ -73,16 +78,20 @@ export function seatTile(desk: Desk, { seat }: SeatTile): Row<SeatTile> {
       setText(standing, word)
       setText(age, spanWords(minutesSince(tile.progressAt, Date.now())))
       setText(lesson, lessonTitle(desk.course, tile.lesson) || 'no lesson yet')
-      const next = tile.tasks.find(({ status }) => status !== 'pass')
+      setText(listed, tile.rosterName ? `Roster: ${tile.rosterName}` : '')
       setText(note, flagWords(desk.person, tile))
-      note.title = note.textContent
-      setText(why, tile.flag ? '' : (next?.code ?? ''))
+      const current = tile.standing === 'done' ? undefined : tile.current
+      setText(lab, current?.labTitle ?? '')
+      setText(task, current ? taskTitle(current) : '')
+      setWords(why, whyWords(tile))
+      // In a large class, these texts are cut.
+      for (const each of [listed, lab, task, why, note]) each.title = each.textContent
       const titleOf = taskTitles(tile.lab)
-      const drawing = JSON.stringify([tile.tasks, tile.tasks.map(({ id: task }) => titleOf(task))])
+      const drawing = JSON.stringify([tile.tasks, tile.tasks.map((each) => titleOf(each.id))])
       if (drawing !== drawn) {
         drawn = drawing
-        dots.replaceChildren(...tile.tasks.map((task) => dot(task, titleOf(task.id))))
-        setText(results, tasksWords(tile.tasks, titleOf))
+        dots.replaceChildren(...tile.tasks.map((each) => dot(each, titleOf(each.id))))
+        setText(results, tasksWords(tile.tasks))
       }
       showMarks(marks, tile)
     },
@@ -111,7 +120,15 @@ function showMarks(marks: HTMLElement, { watching, run, selfReported, trouble }:
     ...(watching === 'asks' ? [el('span', {}, 'asked to watch')] : []),
     ...(watching === 'watches' && href === null ? [el('span', {}, 'no lab to watch')] : []),
     ...(selfReported ? [el('span', { class: 'self-reported' }, 'self-reported')] : []),
-    ...(trouble === null ? [] : [el('span', { class: 'trouble', title: trouble }, `⚠ ${trouble}`)]),
+    ...(trouble === null
+      ? []
+      : [
+          el(
+            'span',
+            { class: 'trouble', title: trouble.replaceAll('`', '') },
+            ...coded(`⚠ ${trouble}`),
+          ),
+        ]),
   )
 }
 

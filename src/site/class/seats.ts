@@ -41,7 +41,9 @@ export function seatsShown(
     (seat) =>
       (standing === null || seat.standing === standing) &&
       (held === null || held?.seats.includes(seat.seat)) &&
-      (wanted === '' || plain(seat.name).includes(wanted) || String(seat.seat) === wanted),
+      (wanted === '' ||
+        plain(`${seat.name}\n${seat.rosterName ?? ''}`).includes(wanted) ||
+        String(seat.seat) === wanted),
   )
 }
 

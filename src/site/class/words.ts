@@ -20,19 +20,22 @@ const EXACT = new Intl.DateTimeFormat('en-GB', { timeStyle: 'medium' })
 export const exactTime = (time: Date): string => EXACT.format(time)
 
 /** Describes the result of one task, for the dot that stands for it. */
-export function taskWords({ status, code }: SeatTask, title: string): string {
+export function taskWords({ status }: SeatTask, title: string): string {
   if (status === 'pass') return `${title}: passed`
   const how = { open: 'open', fail: 'not passed', error: 'could not be graded' }[status]
-  return `${title}: ${how}${code === null ? '' : ` (${code})`}`
+  return `${title}: ${how}`
 }
 
-/** Sums up the tasks for a screen reader: how many have passed, and what is wrong with the first that has not. */
-export function tasksWords(tasks: readonly SeatTask[], titleOf: (task: string) => string): string {
+/** Sums up the tasks for a screen reader. */
+export function tasksWords(tasks: readonly SeatTask[]): string {
   if (tasks.length === 0) return 'No results yet.'
-  const passed = tasks.filter(({ status }) => status === 'pass').length
-  const next = tasks.find(({ status }) => status !== 'pass')
-  const count = `${passed} of ${tasks.length} tasks passed.`
-  return next ? `${count} ${taskWords(next, titleOf(next.id))}.` : count
+  return `${tasks.filter(({ status }) => status === 'pass').length} of ${tasks.length} tasks passed.`
+}
+
+/** The verdict that a tile shows: that of a wrong attempt, or of a learner who needs attention. */
+export function whyWords({ current, standing }: SeatTile): string {
+  if (!current || standing === 'done') return ''
+  return current.isTried || standing === 'stuck' || standing === 'hand' ? (current.why ?? '') : ''
 }
 
 /** The name under which the server lists the owner as a helper, because the owner has chosen none. */

@@ -9,9 +9,10 @@ import {
 } from '../../evidence/debriefing/index.ts'
 import { errorBody } from '../../lib/errors.ts'
 import { adoptStyles } from '../elements/adopt-styles.ts'
-import { button, el } from '../elements/dom.ts'
+import { button, coded, el } from '../elements/dom.ts'
 import { download } from '../elements/download.ts'
 import { errorBlock } from '../elements/error-block.ts'
+import { labState } from '../lab-state/store.ts'
 
 adoptStyles(style)
 
@@ -49,6 +50,11 @@ export async function openDebriefing(
   try {
     const debriefing = debrief(await load())
     body.replaceChildren(...reportOf(debriefing).map(elementOf))
+    const learner = labState().shownBy?.name
+    if (learner)
+      body.prepend(
+        el('p', {}, `This debriefing is written for ${learner}: “you” means this learner.`),
+      )
     if (debriefing.covered) return
     const markdown = postMortem(debriefing)
     const save = () => download(`${debriefing.name}-post-mortem.md`, 'text/markdown', markdown)
@@ -66,13 +72,18 @@ function elementOf(block: Block): HTMLElement {
     case 'heading':
       return el(block.level === 1 ? 'h3' : 'h4', {}, block.text)
     case 'text':
-      return el('p', {}, block.text)
+      return el('p', {}, ...coded(block.text))
     case 'list':
-      return el('ul', {}, ...block.items.map((item) => el('li', {}, item)))
+      return el('ul', {}, ...block.items.map((item) => el('li', {}, ...coded(item))))
     case 'table': {
       const head = el('tr', {}, ...block.head.map((cell) => el('th', { scope: 'col' }, cell)))
       const rows = block.rows.map(([first, ...cells]) =>
-        el('tr', {}, el('th', { scope: 'row' }, first), ...cells.map((cell) => el('td', {}, cell))),
+        el(
+          'tr',
+          {},
+          el('th', { scope: 'row' }, first),
+          ...cells.map((cell) => el('td', {}, ...coded(cell))),
+        ),
       )
       return el('table', {}, el('thead', {}, head), el('tbody', {}, ...rows))
     }

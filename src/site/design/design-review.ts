@@ -15,7 +15,7 @@ import {
   review,
   summaryOf,
 } from '../../../labs/design-review/rules/index.ts'
-import { el, setAttributes, setText } from '../elements/dom.ts'
+import { el, setAttributes, setText, setWords } from '../elements/dom.ts'
 import { readSetting, writeSetting } from '../lab-state/settings.ts'
 import { subscribe } from '../lab-state/store.ts'
 import { type LessonTitles, resultList } from './result-list.ts'
@@ -101,7 +101,7 @@ class DesignReview extends HTMLElement {
     if (!isComplete(draft) || button.ariaDisabled === 'true') return
     button.ariaDisabled = 'true'
     setText(this.#part('.design-sent'), '')
-    setText(this.#part('.design-sent'), await sendDesign(this.#company.id, draft))
+    setWords(this.#part('.design-sent'), await sendDesign(this.#company.id, draft))
     button.ariaDisabled = null
   }
 

@@ -2,8 +2,10 @@
  * The page that shows a lab in a separate window. The lab stays in this window until the window is closed or the reader
  * moves the lab back to its lesson.
  */
+import { el, setText } from '../elements/dom.ts'
 import { pageFacts } from '../lab-state/page.ts'
-import { update } from '../lab-state/store.ts'
+import { subscribe, update } from '../lab-state/store.ts'
+import { whoseLab } from '../lab-state/whose-lab.ts'
 import { showInWindow } from './own-window.ts'
 import { say } from './window-channel.ts'
 
@@ -20,7 +22,16 @@ showInWindow(run, {
     window.close()
   },
 })
-document.title = `${run} | halab`
+
+/** With several such windows open, a person must not type into the wrong cluster. */
+const whose = el('strong', { class: 'head-whose' })
+subscribe((state) => {
+  const words = whoseLab(state)
+  document.title = `${[words, run].filter(Boolean).join(' · ')} | halab`
+  setText(whose, words)
+  whose.title = words
+  if (words && !whose.isConnected) document.querySelector('.head-name')?.before(whose)
+}, new AbortController().signal)
 
 /** The theme is chosen on the lesson's page; this window follows it. */
 const dark = matchMedia('(prefers-color-scheme: dark)')

@@ -1,7 +1,7 @@
 /** Shown instead of the lab while halab installs what it needs: what is missing, how long it takes, or what failed. */
 import type { InstallationItem } from '../../wire/installation.ts'
 import { adoptStyles } from '../elements/adopt-styles.ts'
-import { button, el, setAttributes, setText } from '../elements/dom.ts'
+import { button, el, setAttributes, setText, setWords } from '../elements/dom.ts'
 import { errorBlock } from '../elements/error-block.ts'
 import { attempt } from '../lab-state/attempt.ts'
 import { retryInstallation } from '../lab-state/await-installation.ts'
@@ -64,7 +64,8 @@ class LabInstalling extends HTMLElement {
         : 'Do what the message says, and then try again.'
     const waiting = `${installationWords(installation)} This happens only once. Keep reading: the lab starts by itself.`
     setText(this.#left, error ? repair : waiting)
-    setText(this.#note, note ?? '')
+    // A note says why a program is built instead of downloaded, which only the owner of the machine can change.
+    setWords(this.#note, person?.role === 'learner' && !person.hasOwnMachine ? '' : (note ?? ''))
     if (!error && document.activeElement === this.#retry) this.#stop.focus()
     this.#retry.hidden = this.#failure.hidden = error === null
     // An alert is read aloud each time it is written, and a command in it could not be selected.

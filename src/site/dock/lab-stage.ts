@@ -5,7 +5,7 @@ import { startLab } from '../lab-state/actions.ts'
 import { button, el, setAttributes, setText, setWords } from '../elements/dom.ts'
 import { errorBlock } from '../elements/error-block.ts'
 import { engineChoice } from './engine-choice.ts'
-import { otherRun } from './other-run.ts'
+import type * as RarePanels from './rare-panels.ts'
 import { pageFacts } from '../lab-state/page.ts'
 import {
   type LabState,
@@ -157,7 +157,7 @@ const PANELS: Record<
       'or, in a checkout, with “npm start”, and open the link that it prints.',
     ),
   ],
-  'no-session': () => [noSession()],
+  'no-session': () => [rare((panels) => panels.noSession(), 'notice')],
   start: (state) => [startPanel(state)],
   installing: () => {
     void import('./lab-installing.ts')
@@ -169,15 +169,13 @@ const PANELS: Record<
   },
 }
 
-function noSession(): HTMLElement {
-  const box = notice(
-    'Open the link with your token',
-    'If you started halab, the terminal where you ran',
-    'halab serve',
-    'or “npm start” shows a link that ends in “#token=…”: open the most recent one. Each link works once.',
-  )
-  const join = el('a', { href: '/join/' }, 'join the class')
-  box.append(el('p', {}, 'If you are a learner in a class, ', join, ' first.'))
+/** A panel that few readers see. Its words are loaded on demand, so that a lesson loads without them. */
+function rare(
+  words: (panels: typeof RarePanels) => readonly HTMLElement[],
+  className?: string,
+): HTMLElement {
+  const box = el('div', { class: className })
+  void import('./rare-panels.ts').then((panels) => box.append(...words(panels)))
   return box
 }
 
@@ -195,7 +193,7 @@ function notice(title: string, before: string, command: string, after: string): 
 function startPanel(state: LabState): HTMLElement {
   const { labs, lab, otherRuns, endedRun } = state
   const summary = labs.find(({ id }) => id === lab)
-  if (summary?.broken) return brokenLab(summary)
+  if (summary?.broken) return rare((panels) => panels.brokenLab(summary), 'notice')
   const start = button('Start lab', 'btn primary big', () => void startLab())
   const isInClass = state.person?.role === 'learner'
   start.disabled = summary === undefined
@@ -232,7 +230,7 @@ function startPanel(state: LabState): HTMLElement {
         ),
       passedWords(state) !== null && nextLesson(lab),
     ),
-    ...otherRuns.map(otherRun),
+    otherRuns.length > 0 && rare((panels) => otherRuns.map(panels.otherRun)),
   )
 }
 
@@ -265,18 +263,6 @@ function nextLesson(lab: string | null): HTMLElement {
     setText(link, `${lesson.label}: ${lesson.title}`)
   })
   return link
-}
-
-function brokenLab({ id, broken }: LabListing): HTMLElement {
-  const file = [broken?.file, broken?.line, broken?.column].filter(Boolean).join(':')
-  return el(
-    'div',
-    { class: 'notice' },
-    el('h2', {}, `The lab ${id} has a mistake in its definition`),
-    el('p', {}, el('code', {}, [file, broken?.path].filter(Boolean).join(' · '))),
-    el('p', {}, broken?.message),
-    el('p', {}, broken?.hint),
-  )
 }
 
 function taskPreview(

@@ -8,7 +8,8 @@ export function noLabWords(
   if (endedRun?.how === 'not-shown')
     return {
       title: 'The learner does not show this lab any more',
-      words: 'To see it again, ask the learner on the class page. You can close this window.',
+      words:
+        'The learner has stopped sharing it, or the server was restarted. To see it again, ask the learner on the class page. You can close this window.',
     }
   // The window was opened or reloaded after that.
   if (endedRun === null && isStaff(state))

@@ -48,7 +48,7 @@ test.each([
 test('the page says that a lab was ended elsewhere, but not if the reader ended it here', async () => {
   const first = await started({ ...RUN, state: 'ready' })
   first.event({ type: 'run', run: { ...RUN, state: 'ended' } })
-  expect(why()).toContain('`halab down`')
+  expect(why()).toContain('ended on another page')
   await started({ ...RUN, name: 'tour-b', state: 'ready' })
   await endLab()
   expect(labState().endedRun).toMatchObject({ name: 'tour-b', why: '' })
@@ -86,3 +86,26 @@ test('the message about a full disk disappears when the server can write progres
   expect(fetched).toHaveBeenCalledTimes(4)
   vi.useRealTimers()
 })
+
+test.each([
+  ['a watcher', true, 'not-shown'],
+  ['its learner', false, 'ended'],
+] as const)(
+  'after a restart, %s learns that the server has no such lab',
+  async (_, isGuest, how) => {
+    const { refused } = await started({ ...RUN, state: 'ready' })
+    update({ isGuest })
+    // While the server is away, the page keeps the lab.
+    const away = vi.fn<typeof fetch>().mockRejectedValue(new TypeError('Failed to fetch'))
+    vi.stubGlobal('fetch', away)
+    refused()
+    await new Promise((resolve) => setImmediate(resolve))
+    expect([away.mock.calls.length, labState().run?.name]).toEqual([1, RUN.name])
+
+    const error = { code: 'unknown-run', message: 'You have no lab named tour-a' }
+    vi.stubGlobal('fetch', async () => Response.json({ error }, { status: 404 }))
+    refused()
+    await vi.waitFor(() => expect(labState()).toMatchObject({ run: null, endedRun: { how } }))
+    update({ isGuest: false })
+  },
+)

@@ -4,7 +4,7 @@ import type { FaultReceipt, FaultRequest, TerminalSummary } from '../../wire/age
 import type { FaultName } from '../../wire/evidence.ts'
 import type { RunSummary } from '../../wire/lab.ts'
 import type { Hint, Results, TaskResult } from '../../wire/results.ts'
-import type { LabListing, Progress } from '../../wire/server-api.ts'
+import type { LabListing, Progress, ShownRun } from '../../wire/server-api.ts'
 import { get, post, put } from './api.ts'
 import { attempt, tried } from './attempt.ts'
 import { backOffMs, waitOrWake } from './back-off.ts'
@@ -49,7 +49,7 @@ async function lookAround(page: PageFacts): Promise<'unreached' | 'done'> {
     const living = [...runs, ...shown].filter(({ state }) => state !== 'ended')
     // Load this before the lab is shown, so that its events are on their way while its map and terminals load.
     if (living.length > 0) await loadFollower()
-    update({ labs, isGuest: shown.length > 0 })
+    update({ labs, isGuest: shown.length > 0, shownBy: shown[0]?.shownBy })
     // Skip this if the reader has opened another page in the meantime.
     if (labState().lab === lab) await placeRuns([...living, ...startedSince(before, runs)], page)
     await reading
@@ -74,10 +74,10 @@ function startedSince(before: readonly RunSummary[], listed: readonly RunSummary
 async function shownRun(
   { run }: PageFacts,
   own: readonly RunSummary[],
-): Promise<readonly RunSummary[]> {
+): Promise<readonly ShownRun[]> {
   if (!run || !isStaff(labState()) || own.some(({ name }) => name === run)) return []
   // The server does not say whether this lab has ended or is not shown, and neither does the page.
-  return get<RunSummary>(`/runs/${encodeURIComponent(run)}`).then(
+  return get<ShownRun>(`/runs/${encodeURIComponent(run)}`).then(
     (found) => [found],
     () => [],
   )

@@ -9,6 +9,7 @@ import {
   FAULTS,
   REPAIRS,
 } from '../../wire/faults.ts'
+import { learnerLabel } from './whose-lab.ts'
 
 /** Effects of faults that somebody caused by hand on a node, as the recorder observed them there. */
 const SEEN: Readonly<Record<SeenFault, Readonly<Record<FaultObservation['phase'], string>>>> = {
@@ -61,5 +62,5 @@ function wordsOf({ fault, phase }: FaultObservation): FaultKind {
 }
 
 function who(by: Actor): string {
-  return by === 'learner' ? 'you: ' : by === 'setup' ? '' : `${by}: `
+  return by === 'learner' ? `${learnerLabel()}: ` : by === 'setup' ? '' : `${by}: `
 }

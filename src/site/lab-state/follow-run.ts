@@ -27,12 +27,20 @@ export function followRun(name: string, onEnd: OnEnd, signal: AbortSignal) {
       if (labState().session === 'none') update({ session: 'open' })
       void catchUp(`/runs/${encodeURIComponent(name)}`, signal)
     },
-    // Browsers do not say why a connection was refused. If the session has expired, this request reports it.
-    refused: () => void tried(() => get('/session')),
+    refused: () => void tried(askWhyRefused),
     crowded: (message: string) => update({ error: { code: 'too-many-sockets', message } }),
     gone: (how: RunEnd) =>
       onEnd(how === 'ended' ? 'The lab has stopped. Start it again.' : '', how),
   }
+  /**
+   * Browsers do not say why a connection was refused. This request reports an expired session, a lab that has ended in the
+   * meantime, and a consent that the server has forgotten with its restart.
+   */
+  const askWhyRefused = (): Promise<unknown> =>
+    get(`/runs/${encodeURIComponent(name)}`).catch((error: unknown) => {
+      if (!isHalabError(error) || error.code !== 'unknown-run') throw error
+      if (!signal.aborted) listener.gone(labState().isGuest ? 'not-shown' : 'ended')
+    })
   void followEvents(name, listener, signal)
 }
 
@@ -85,7 +93,7 @@ function onEvent(event: AgentEvent, narrator: Narrator, onEnd: OnEnd) {
 
 function onRunEvent(run: RunSummary, onEnd: OnEnd) {
   if (run.state === 'ended')
-    return onEnd('The lab was ended on another page, or with `halab down`.', 'ended')
+    return onEnd('The lab was ended on another page, or from the command line.', 'ended')
   const { run: before, woken } = labState()
   const reset = run.state === 'resetting' && before?.state !== 'resetting'
   // If a lab was ready and is not ready any more, the learner has acted. So the note on the earlier automatic pause is

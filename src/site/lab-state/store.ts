@@ -2,7 +2,7 @@
 import type { ErrorBody } from '../../lib/errors.ts'
 import type { TerminalSummary } from '../../wire/agent-api.ts'
 import type { Installation } from '../../wire/installation.ts'
-import type { PersonSummary } from '../../wire/person.ts'
+import type { LabLearner, PersonSummary } from '../../wire/person.ts'
 import type { EngineName, RunSummary } from '../../wire/lab.ts'
 import type { Hint, Results } from '../../wire/results.ts'
 import type {
@@ -60,6 +60,8 @@ export interface LabState {
    * terminals in which the learner lets this person type.
    */
   readonly isGuest: boolean
+  /** That learner. */
+  readonly shownBy?: LabLearner | undefined
   /** Runs of other labs, which continue while this page is open. */
   readonly otherRuns: readonly RunSummary[]
   /**

@@ -1,6 +1,7 @@
 /** The map of the cluster: nodes, leaders and health. It only draws the MapState that it receives. */
 import type { MapNode, MapState } from '../../wire/state.ts'
 import { el, setAttributes, setText, svg } from '../elements/dom.ts'
+import { learnerLabel } from '../lab-state/whose-lab.ts'
 import { drawLinks } from './map-links.ts'
 import { balancerWords, linkWords, phaseOf, quorumWords, workerWords } from './map-words.ts'
 import { NodeCard } from './node-card.ts'
@@ -107,7 +108,7 @@ function isSingle(map: MapState | null): boolean {
 
 /** Returns the title and the facts on a node's card. */
 function cardWords(map: MapState, node: MapNode): readonly [title: string, facts: string] {
-  if (node.role === 'workstation') return ['workstation', 'you, kubectl']
+  if (node.role === 'workstation') return ['workstation', `${learnerLabel()}, kubectl`]
   if (node.role === 'worker') return [node.name, workerWords(node, map.lab)]
   if (node.role !== 'load-balancer') return [node.name, node.address]
   return balancerWords(map, node)

@@ -1,6 +1,7 @@
 /** A button beside a lesson in a list: starts the lab while the reader does something else, and shows the progress. */
 import { isUnderWay, startAhead } from '../lab-state/actions.ts'
-import { button, el, setAttributes, setText } from '../elements/dom.ts'
+import { button, el, setAttributes, setText, setWords } from '../elements/dom.ts'
+import { errorWords } from '../elements/error-block.ts'
 import { stopWaiting } from '../lab-state/request-lab.ts'
 import { type LabState, labState, subscribe } from '../lab-state/store.ts'
 import { awaitedAfter, installationWords } from '../lab-state/words.ts'
@@ -49,7 +50,7 @@ class LessonStart extends HTMLElement {
     const error = await startAhead(lab)
     this.#asked = false
     setText(this.#progress, '')
-    if (error) setText(this.#error, error.hint ? `${error.message}: ${error.hint}` : error.message)
+    if (error) setWords(this.#error, errorWords(error))
     this.#render(labState())
   }
 }

@@ -2,7 +2,8 @@
  * The progress page. The built page contains the course, and this element adds the learner's progress from the server.
  */
 import { counted } from '../../lib/words.ts'
-import { el, setText } from '../elements/dom.ts'
+import { el, setText, setWords } from '../elements/dom.ts'
+import { errorWords } from '../elements/error-block.ts'
 import { type LabState, subscribe } from '../lab-state/store.ts'
 import { type CourseOutline, resumeAt, talliesOf } from './outline.ts'
 import { renderLesson } from './lesson-row.ts'
@@ -25,7 +26,8 @@ class MyProgress extends HTMLElement {
 
   #render(state: LabState) {
     const notice = this.querySelector('.progress-notice')
-    if (notice) setText(notice, unwrittenWords(state) ?? notices[state.session])
+    if (notice)
+      setWords(notice, state.unwritten ? errorWords(state.unwritten) : notices[state.session])
     // The labs and the progress are loaded together, so without labs there is no progress to show yet.
     if (state.session !== 'open' || state.labs.length === 0) return
     this.#renderTallies(state)
@@ -51,10 +53,6 @@ class MyProgress extends HTMLElement {
       cell.replaceChildren(el('strong', {}, String(done)), ` of ${of}`)
     }
   }
-}
-
-function unwrittenWords({ unwritten }: LabState): string | undefined {
-  return unwritten ? `${unwritten.message} ${unwritten.hint ?? ''}` : undefined
 }
 
 customElements.define('my-progress', MyProgress)

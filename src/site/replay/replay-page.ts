@@ -4,7 +4,8 @@ import type { Recording } from '../../evidence/recording/index.ts'
 import type { KeptRun } from '../../wire/server-api.ts'
 import { replayDebriefing } from '../debriefing/offer.ts'
 import { get } from '../lab-state/api.ts'
-import { el, setText } from '../elements/dom.ts'
+import { el, setText, setWords } from '../elements/dom.ts'
+import { errorWords } from '../elements/error-block.ts'
 import { labState, subscribe } from '../lab-state/store.ts'
 
 /** Largest number of the reader's own runs in the list. In a longer list, the latest runs would be hard to find. */
@@ -99,8 +100,7 @@ class ReplayPage extends HTMLElement {
     } catch (error) {
       if (signal.aborted) return
       stage.replaceChildren()
-      const { message, hint } = errorBody(error)
-      setText(problem, hint ? `${message.replace(/\.$/, '')}. ${hint}` : message)
+      setWords(problem, errorWords(errorBody(error)))
     }
   }
 

@@ -2,7 +2,7 @@
  * The timeline of a recording. The whole recording is visible from the start, and the part that was not played yet is
  * drawn faintly. A click continues the playback from the time that was clicked.
  */
-import { setText } from '../elements/dom.ts'
+import { setWords } from '../elements/dom.ts'
 import { TimelinePanel } from '../timeline/timeline-panel.ts'
 import type { Playback } from './playback.ts'
 import type { Player } from './player.ts'
@@ -42,7 +42,7 @@ class ReplayTimeline extends TimelinePanel {
   protected override begin() {
     this.showAll()
     this.#set.player.listen(() => {
-      setText(this.news, this.#set.playback.toldAt(this.now))
+      setWords(this.news, this.#set.playback.toldAt(this.now))
       this.redraw()
     })
   }

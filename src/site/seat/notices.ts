@@ -1,6 +1,6 @@
 /** What the class sends to a learner: a message, the lesson that the class is on, and who wants to watch. */
 import type { SeatState, Watcher } from '../../wire/class-api.ts'
-import { button, el, setText } from '../elements/dom.ts'
+import { button, coded, el, setText } from '../elements/dom.ts'
 import { post } from '../lab-state/api.ts'
 import { lessonWithId } from '../lab-state/course-lessons.ts'
 import { pageFacts } from '../lab-state/page.ts'
@@ -95,7 +95,17 @@ export function notices(act: Act): Notices {
       if (message) {
         const key = `message ${message.id}`
         show(key, () =>
-          el('div', { class: 'seat-notice' }, el('p', {}, message.text), closeButton(key)),
+          el(
+            'div',
+            { class: 'seat-notice' },
+            el(
+              'p',
+              {},
+              el('strong', {}, `${message.from ?? 'Instructor'}: `),
+              ...coded(message.text),
+            ),
+            closeButton(key),
+          ),
         )
       }
       if (lesson) void offer(lesson)

@@ -1,7 +1,7 @@
 /** The form for answering a question task: a text field or the lab's choices. Errors are shown below it. */
 import { ANSWER_CHARS, ANSWER_FORMS } from '../../wire/answers.ts'
 import type { TaskSummary } from '../../wire/lab.ts'
-import { el, setAttributes, setText } from '../elements/dom.ts'
+import { coded, el, setAttributes, setWords } from '../elements/dom.ts'
 
 export interface AnswerForm {
   readonly element: HTMLFormElement
@@ -22,11 +22,11 @@ export function answerForm(
   const field = isChoice ? choiceField(title, choices, id) : textField(title)
   const submit = el('button', { type: 'submit', class: 'btn' }, 'Answer')
   const problem = el('p', { class: 'task-problem', id: `${id}-problem`, role: 'alert' })
-  const forms = el('p', { class: 'task-forms', id: `${id}-forms` }, answerHelp)
+  const forms = el('p', { class: 'task-forms', id: `${id}-forms` }, ...coded(answerHelp))
   const parts = [field.element, submit, problem, ...(isChoice ? [] : [forms])]
   const element = el('form', { class: 'task-answer' }, ...parts)
   const say = (words: string) => {
-    setText(problem, words)
+    setWords(problem, words)
     const described = [words !== '' && problem.id, !isChoice && forms.id].filter(Boolean)
     for (const input of element.querySelectorAll('input'))
       setAttributes(input, {

@@ -4,7 +4,8 @@ import type { TaskSummary } from '../../wire/lab.ts'
 import type { TaskResult } from '../../wire/results.ts'
 import { answerTask, checkTask, takeHint } from '../lab-state/actions.ts'
 import { showEvidence } from '../timeline/show-evidence.ts'
-import { button, el, setAttributes, setText, setWords, svg } from '../elements/dom.ts'
+import { errorWords } from '../elements/error-block.ts'
+import { button, coded, el, setAttributes, setText, setWords, svg } from '../elements/dom.ts'
 import { type LabState, type TakenHint, labState } from '../lab-state/store.ts'
 
 type CardStatus = TaskResult['status'] | 'idle'
@@ -91,7 +92,7 @@ export class TaskCard {
     setAttributes(this.element, { 'data-status': status })
     setAttributes(this.#sign, { d: SIGNS[status] })
     setText(this.#pill, PILLS[status])
-    setWords(this.#why, result?.message ?? '')
+    setWords(this.#why, verdictWords(result))
     this.#why.hidden = !result?.message
     this.#evidence = result?.evidence ?? []
     this.#rests.hidden = this.#evidence.length === 0
@@ -113,7 +114,7 @@ export class TaskCard {
     const { answerForm } = await import('./answer-form.ts')
     const { element } = answerForm(task, async (value) => {
       const error = await this.#tell(answerTask(this.#id, value), 'verdict')
-      return error && problemWords(error)
+      return error && errorWords(error)
     })
     this.#hints.before(element)
     this.#answer = element
@@ -122,7 +123,7 @@ export class TaskCard {
 
   async #try(action: Promise<ErrorBody | null>, asked: 'hint' | 'verdict') {
     const error = await this.#tell(action, asked)
-    setText(this.#problem, error ? problemWords(error) : '')
+    setWords(this.#problem, error ? errorWords(error) : '')
   }
 
   /**
@@ -135,7 +136,7 @@ export class TaskCard {
     if (error) return error
     const hint = labState().hints[this.#id]?.at(-1)?.hint ?? ''
     const verdict = `${this.#pill.textContent}: ${this.#why.textContent}`
-    setText(this.#outcome, asked === 'hint' ? hint : verdict)
+    setWords(this.#outcome, asked === 'hint' ? hint : verdict)
     return null
   }
 
@@ -152,15 +153,13 @@ export class TaskCard {
     const words = new Set(hints.map(({ hint }) => hint))
     this.#hints.hidden = words.size === 0
     if (this.#hints.children.length !== words.size)
-      this.#hints.replaceChildren(...[...words].map((hint) => el('li', {}, hint)))
+      this.#hints.replaceChildren(...[...words].map((hint) => el('li', {}, ...coded(hint))))
   }
 }
 
-function problemWords({ message, hint }: ErrorBody): string {
-  return [message, hint]
-    .filter(Boolean)
-    .map((each) => `${each?.replace(/[.]$/, '') ?? ''}.`)
-    .join(' ')
+/** A grader that has failed names its file, which helps only the lab's author. */
+function verdictWords(result: TaskResult | undefined): string {
+  return result?.message.startsWith('graders/') ? errorWords(result) : (result?.message ?? '')
 }
 
 /** Returns the score of a task as text, for example `1 of 1 point · 2 attempts`. */

@@ -69,6 +69,7 @@ function linkWords(link: TerminalLink): string {
         ? `The shell was stopped by ${link.signal}. Open another terminal with +.`
         : `The shell ended with exit status ${link.code ?? 'unknown'}. Open another terminal with +.`
     case 'closed':
-      return `This terminal is closed${link.reason ? `: ${link.reason}` : ''} (${link.code}).`
+      // A reason of one word is an error's code.
+      return `This terminal is closed${link.reason.includes(' ') ? `: ${link.reason}` : ''}.`
   }
 }

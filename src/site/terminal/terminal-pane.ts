@@ -4,7 +4,7 @@ import type { TerminalParty } from '../../wire/terminal.ts'
 import { runPath } from '../lab-state/actions.ts'
 import { post, socketUrl } from '../lab-state/api.ts'
 import { copyText } from '../elements/copy-text.ts'
-import { button, el, setText } from '../elements/dom.ts'
+import { button, el, setText, setWords } from '../elements/dom.ts'
 import { isFirstByKey } from './first-by-key.ts'
 import { readSetting } from '../lab-state/settings.ts'
 import { labState, update } from '../lab-state/store.ts'
@@ -234,7 +234,7 @@ export class TerminalPane {
   }
 
   #notice(words: string) {
-    setText(this.#bannerWords, words)
+    setWords(this.#bannerWords, words)
     this.#banner.hidden = false
     // The time of an earlier notice must not end this one.
     clearTimeout(this.#noticeTimer)

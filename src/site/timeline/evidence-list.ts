@@ -1,6 +1,6 @@
 /** The lines of evidence for a verdict, one below the other: in words, and as they were written. */
 import type { Evidence } from '../../wire/evidence.ts'
-import { button, el, setText } from '../elements/dom.ts'
+import { button, coded, el, setText } from '../elements/dom.ts'
 import { clockTime } from './view.ts'
 import { lineWords } from './words.ts'
 
@@ -61,7 +61,7 @@ function entry(line: Evidence, startedAt: number, goTo: (ms: number) => void): H
         'summary',
         {},
         el('span', { class: 'evidence-number' }, `#${line.n}`),
-        ` ${lineWords(line)}`,
+        ...coded(` ${lineWords(line)}`),
       ),
       el('pre', { tabindex: '0' }, JSON.stringify(line, null, 1)),
     ),

@@ -1,6 +1,6 @@
 /** The timeline of the lab that runs beside the page. It grows as evidence is written. */
 import { type LabState, labNow, labState, subscribe } from '../lab-state/store.ts'
-import { setText } from '../elements/dom.ts'
+import { setWords } from '../elements/dom.ts'
 import type { Evidence } from '../../wire/evidence.ts'
 import { type EvidenceReader, followEvidence } from './evidence-feed.ts'
 import { SHOW_EVIDENCE, type ShowEvidence } from './show-evidence.ts'
@@ -49,7 +49,7 @@ class LabTimeline extends TimelinePanel {
   }
 
   #onState({ run, news }: LabState) {
-    setText(this.news, news)
+    setWords(this.news, news)
     if (run && run.name !== this.shown.name) this.#open(run.name)
   }
 

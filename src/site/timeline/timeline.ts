@@ -144,7 +144,12 @@ export class Timeline {
         return
       }
       case 'note':
-        this.#marks.push({ ms: line.ms, kind: 'note', words: line.text, line: line.n })
+        this.#marks.push({
+          ms: line.ms,
+          kind: 'note',
+          words: line.text.replaceAll('`', ''),
+          line: line.n,
+        })
         return
       // The timeline does not show these kinds of evidence.
       case 'answer':

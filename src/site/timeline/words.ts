@@ -2,6 +2,7 @@
 import { duration } from '../../lib/duration.ts'
 import type { ApiObservation, AppObservation, Evidence } from '../../wire/evidence.ts'
 import { faultMark } from '../lab-state/fault-words.ts'
+import { learnerLabel } from '../lab-state/whose-lab.ts'
 import { isRare } from './lane-kinds.ts'
 import { type Lane, type Span, spanAt } from './lanes.ts'
 import type { Timeline } from './timeline.ts'
@@ -87,7 +88,7 @@ export function lineWords(line: Evidence): string {
     case 'pod':
       return `Pod ${line.namespace}/${line.name}: ${line.deleted ? 'deleted' : line.ready ? 'ready' : 'not ready'}${line.reason ? ` (${line.reason})` : ''}`
     case 'answer':
-      return `you answered ${line.value}`
+      return `${learnerLabel()} answered ${line.value}`
     case 'note':
       return line.text
     case 'balancer':

@@ -1,0 +1,46 @@
+/** The words of the dock for a missing session, a lab with a mistake, and other running labs. Loaded on demand. */
+import type { LabListing } from '../../wire/server-api.ts'
+import { coded, el } from '../elements/dom.ts'
+import { labState } from '../lab-state/store.ts'
+
+export { otherRun } from './other-run.ts'
+
+export function noSession(): readonly HTMLElement[] {
+  const join = el('a', { href: '/join/' }, 'join the class')
+  // The page had a session, which has expired or was ended by an instructor.
+  if (labState().person?.role === 'learner' && !labState().person?.hasOwnMachine)
+    return [
+      el('h2', {}, 'You are not logged in any more'),
+      el(
+        'p',
+        {},
+        'Use your return code, or ',
+        join,
+        ' again. If neither works, ask your instructor.',
+      ),
+    ]
+  return [
+    el('h2', {}, 'Open the link with your token'),
+    el('p', {}, 'If you started halab, the terminal where you ran'),
+    el('pre', { class: 'notice-command' }, 'halab serve'),
+    el(
+      'p',
+      {},
+      'or “npm start” shows a link that ends in “#token=…”: open the most recent one. Each link works once.',
+    ),
+    el('p', {}, 'If you are a learner in a class, ', join, ' first.'),
+  ]
+}
+
+export function brokenLab({ id, broken }: LabListing): readonly HTMLElement[] {
+  const title = el('h2', {}, `The lab ${id} has a mistake in its definition`)
+  if (!broken || labState().person?.role === 'learner')
+    return [title, el('p', {}, 'Tell your instructor: the lab has to be corrected.')]
+  const file = [broken.file, broken.line, broken.column].filter(Boolean).join(':')
+  return [
+    title,
+    el('p', {}, el('code', {}, [file, broken.path].filter(Boolean).join(' · '))),
+    el('p', {}, ...coded(broken.message)),
+    el('p', {}, ...coded(broken.hint)),
+  ]
+}
