@@ -9,12 +9,12 @@ const KUBECTL =
   'kubectl --kubeconfig=/etc/kubernetes/admin.conf --server=https://cp-1:6443 --as=installer --as-group=system:masters'
 
 /** Runs kubectl on cp-1, so that neither the load nor the learner's kubeconfig has an effect on it. */
-export async function kubectl(lab: Lab, args: string, input = ''): Promise<void> {
-  await lab.exec('cp-1', `${KUBECTL} ${args}`.split(' '), { input })
+export async function kubectl(lab: Lab, args: string, input = ''): Promise<string> {
+  return (await lab.exec('cp-1', `${KUBECTL} ${args}`.split(' '), { input })).stdout
 }
 
 /** Applies each object that the API accepts, and then throws if it has refused one. */
-export const install = (lab: Lab, manifests: readonly string[]): Promise<void> =>
+export const install = (lab: Lab, manifests: readonly string[]): Promise<string> =>
   kubectl(lab, 'apply --validate=false -f -', manifests.join('---\n'))
 
 export function releaseOf(seed: number, agent: Agent, tag: string): string {
