@@ -92,6 +92,8 @@ export const MAY_IMPORT = {
     'src/evidence/debriefing/index.ts',
     'src/evidence/recording',
     'src/grading/submissions/index.ts',
+    // `halab results export` words feedback without loading what runs labs.
+    'src/grading/submissions/feedback.ts',
     // `halab test` and `halab recordings` work only in a checkout, and load these files only there.
     'tools/test/main.ts',
     'tools/recordings.ts',

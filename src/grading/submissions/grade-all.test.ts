@@ -135,8 +135,20 @@ test('names stay text in CSV and JUnit, an error has no points, and a recording 
   const report = { version: 1, lab: 'x', title: '', submissions: results, skipped: [] } as const
   expect(parse(gradesCsv(report, lab.spec.tasks), { bom: true, columns: true })).toMatchObject([
     { Name: `'=1+1 <b>"&`, 'Platform id': '7', Points: '0', Results: 'checked' },
-    { Submission: 'b', Points: '', 'work-resumes (of 2)': '', Reason: 'nothing-to-run' },
-    { Submission: 'c', Results: 'self-reported' },
+    {
+      Submission: 'b',
+      Points: '',
+      'work-resumes (of 2)': '',
+      Reason: 'nothing-to-run',
+      Results: '',
+    },
+    {
+      Submission: 'c',
+      Results: 'self-reported',
+      Feedback: expect.stringContaining(
+        '(saved-seconds): No answer was given. `lab answer saved-seconds VALUE` gives one.',
+      ),
+    },
   ])
   const xml = gradesJunit(report)
   expect(xml).toContain('name="=1+1 &lt;b&gt;&quot;&amp;_7" tests="1" failures="1" errors="0"')

@@ -34,7 +34,7 @@ export function gradeOf(outcome: Outcome, all: readonly TaskSummary[], ms: numbe
     const verdict = verdicts.find((each) => each.id === id)
     if (!verdict) return []
     const { status, points } = verdict
-    return [{ id, title, status, ...shortened(verdict), points, max }]
+    return [{ id, title, status, ...shortened(afterwards(verdict)), points, max }]
   })
   const hasPassed = tasks.length === all.length && tasks.every(({ status }) => status === 'pass')
   const summary = problem && !hasPassed ? problem : summaryOf(tasks)
@@ -53,6 +53,12 @@ export function gradeOf(outcome: Outcome, all: readonly TaskSummary[], ms: numbe
     gradedAt: new Date().toISOString(),
     ms: Math.round(ms),
   }
+}
+
+/** In a running lab, the verdict of a question without an answer points to the form beside it. */
+function afterwards({ id, code, message }: TaskVerdict): GradeNote {
+  if (code !== 'unanswered') return { code, message }
+  return { code, message: `No answer was given. \`lab answer ${id} VALUE\` gives one.` }
 }
 
 function shortened({ code, message }: GradeNote): GradeNote {

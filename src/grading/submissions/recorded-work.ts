@@ -31,7 +31,7 @@ export async function judgeRecording(
       },
     )
   })
-  const message = `These tasks need a running lab, so their verdicts are the recorded ones: ${taken.join(', ')}.`
+  const message = `These tasks cannot be judged again from a recording, so they keep the verdicts of the learner’s lab: ${taken.join(', ')}.`
   return {
     verdicts,
     selfReported: true,

@@ -2,7 +2,8 @@ import { PassThrough } from 'node:stream'
 import { stripVTControlCharacters } from 'node:util'
 import { expect, test } from 'vitest'
 import type { SubmissionResult } from '../../../wire/grades.ts'
-import { renderReport } from './render.ts'
+import { submission } from '../results/testing.ts'
+import { renderProgress, renderReport } from './render.ts'
 
 test('the summary shows what is missing, and text of learners cannot control the terminal', () => {
   const sly = '\x1b[2J\r\n'
@@ -32,4 +33,10 @@ test('the summary shows what is missing, and text of learners cannot control the
   expect(stripVTControlCharacters(text)).toMatch(
     /0\/1 {2}tasks-failed, self-reported.*That was a standby.*no such file.*0 passed, 1 failed/s,
   )
+})
+
+test('a submission that could not be graded shows no points', () => {
+  const result = submission('ann', { status: 'error', code: 'nothing-to-run', score: 0 })
+  const line = stripVTControlCharacters(renderProgress(result, 'earlier', new PassThrough()))
+  expect(line).toContain('ann no grade nothing-to-run')
 })

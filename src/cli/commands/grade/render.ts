@@ -49,7 +49,8 @@ function rowOf(result: SubmissionResult, stream: Output): string[] {
   return [
     paint(stream, colour, mark),
     paint(stream, 'bold', inert(id)),
-    `${score}/${max}`,
+    // A number would be taken for a grade.
+    status === 'error' ? 'no grade' : `${score}/${max}`,
     paint(stream, colour, marks.join(', ')),
   ]
 }

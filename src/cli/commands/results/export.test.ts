@@ -225,3 +225,30 @@ test('a user of Canvas who is in two downloads gets one line, with the better re
   )
   expect(importIntoCanvas(stdout, USERS)).toEqual({ '31: 9': 3 })
 })
+
+test('the feedback of a submission reaches the files, without the notes for the person who grades', async () => {
+  const task = { id: 'kill', title: 'Kill the leader', code: 'standby', points: 0, max: 1 }
+  const work = submission('ann@example.org', {
+    status: 'fail',
+    score: 2,
+    message: '2 of 3 tasks passed.',
+    selfReported: true,
+    tasks: [{ ...task, status: 'fail', message: 'cp-2 was\na standby.' }],
+    notes: [{ code: 'busy-machine', message: 'Grade it again.' }],
+  })
+  const graded = await file('feedback.json', reportText('tour', work))
+  const as = (format: string) =>
+    exported('--from', graded, '--roster', roster, '--self-reported', 'count', '--format', format)
+  const feedback =
+    '2 of 3 tasks passed. This was missing at the end of the run: “Kill the leader” (kill): cp-2 was a standby.'
+  expect((await as('moodle')).stdout).toContain(
+    `tour,tour feedback\r\nann@example.org,Ann Hill,66.67,self-reported: ${feedback}\r\n`,
+  )
+  expect((await as('csv')).stdout).toContain(
+    `tour feedback,Results\r\nAnn Hill,ann@example.org,32,2,${feedback},self-reported\r\n`,
+  )
+  expect(JSON.parse((await as('json')).stdout)).toMatchObject({
+    people: [{ results: [{ feedback }] }],
+  })
+  expect((await as('canvas')).stderr).toContain('has no place for feedback')
+})

@@ -10,6 +10,9 @@ import { gradedSheet } from './graded-sheet.ts'
 import { RESULTS_LIMITS } from './limits.ts'
 import { readInput } from './read-input.ts'
 
+const NO_FEEDBACK =
+  'A file for Canvas has no place for feedback. --format csv writes each person’s feedback, to paste as a comment.'
+
 /** Throws `bad-file`, `too-big`, `bad-grades`, `bad-roster`, and the errors of `gradebookOf`. */
 export async function gradebookOfFiles(
   reportFiles: readonly string[],
@@ -22,7 +25,8 @@ export async function gradebookOfFiles(
   const roster = rosterFile === undefined ? undefined : await rosterIn(rosterFile)
   try {
     const book = gradebookOf({ ...gradedSheet(reports), roster: roster?.people ?? null }, request)
-    return { ...book, warnings: [...(roster?.warnings ?? []), ...book.warnings] }
+    const lost = request.format === 'canvas' ? [NO_FEEDBACK] : []
+    return { ...book, warnings: [...(roster?.warnings ?? []), ...book.warnings, ...lost] }
   } catch (cause) {
     if (!isHalabError(cause) || cause.code !== 'no-roster') throw cause
     const hint = `${cause.hint} Name the file with --roster.`

@@ -1,4 +1,5 @@
 /** Collects the results of graded submissions by learner. */
+import { feedbackOf } from '../../../grading/submissions/feedback.ts'
 import type { Entry, Sheet } from '../../../server/class/gradebook/index.ts'
 import type { GradeReport, SubmissionResult } from '../../../wire/grades.ts'
 
@@ -14,13 +15,10 @@ export function gradedSheet(reports: readonly GradeReport[]): Omit<Sheet, 'roste
   const entries = [...Map.groupBy(all, ({ key }) => key).values()].flatMap((its): Entry[] => {
     const results = its
       .filter(({ work }) => work.status !== 'error')
-      .map(({ lab, work: { score, max, gradedAt: at, selfReported } }) => ({
-        lab,
-        score,
-        max,
-        at,
-        selfReported,
-      }))
+      .map(({ lab, work }) => {
+        const { score, max, gradedAt: at, selfReported } = work
+        return { lab, score, max, at, selfReported, feedback: feedbackOf(work) }
+      })
     return its.slice(0, 1).map(({ work }) => ({ ...learnerOf(work), isSubmitted: true, results }))
   })
   const ungraded = all

@@ -1,0 +1,23 @@
+/** Words a grade for the student, who reads it later and has no running lab. Pure. */
+import type { Grade } from '../../wire/grades.ts'
+
+/** Notes that only the person who grades can act on. */
+const FOR_GRADERS: ReadonlySet<string> = new Set(['busy-machine', 'recorded-verdicts'])
+
+/** The text is one line, because it becomes a cell of a gradebook. */
+export function feedbackOf({ message, notes, tasks }: Grade): string {
+  const open = tasks.filter(({ status }) => status !== 'pass')
+  return [
+    message,
+    ...notes.filter(({ code }) => !FOR_GRADERS.has(code)).map((note) => note.message),
+    // Graders describe a lab that is running, so the student has to know which moment they mean.
+    ...(open.length > 0 ? ['This was missing at the end of the run:'] : []),
+    ...open.map((task) => `“${task.title}” (${task.id}): ${task.message}`),
+  ]
+    .join(' ')
+    .replace(/[\s\p{Cc}]+/gu, ' ')
+}
+
+/** The notes that the feedback leaves out. */
+export const graderNotes = ({ notes }: Grade): readonly string[] =>
+  notes.filter(({ code }) => FOR_GRADERS.has(code)).map(({ message }) => message)
