@@ -1,6 +1,6 @@
 /** Prints mistakes in lab and lesson files in the same way for every command. The command continues. */
 import type { Advice } from '../../grading/author/index.ts'
-import { loadLabs, mistakeText } from '../../grading/labs/load.ts'
+import { courseOf, loadLabs, mistakeText } from '../../grading/labs/load.ts'
 import { type Io, note, paint } from './io.ts'
 import { lessonMistakes } from './lesson-mistakes.ts'
 import type { AuthorMistake, Labs, LoadedLab } from '../../grading/labs/loaded-lab.ts'
@@ -25,14 +25,17 @@ function showAdvice(advice: Advice, io: Io): void {
   show(paint(io.stderr, 'yellow', `halab: warning: ${advice.code}`), advice, io)
 }
 
-/** Prints the warnings about these labs before they start, and returns their number. */
+/** Prints the warnings about those of these labs that are in `root` before they start, and returns their number. */
 export async function showAdviceOn(
   root: string,
   labs: readonly LoadedLab[],
   io: Io,
 ): Promise<number> {
   const { advice } = await import('../../grading/author/index.ts')
-  const found = await advice(root, labs)
+  const found = await advice(
+    root,
+    labs.filter((lab) => courseOf(lab) === root),
+  )
   for (const each of found) showAdvice(each, io)
   return found.length
 }

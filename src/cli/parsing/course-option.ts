@@ -8,6 +8,8 @@ export interface ForCourse {
 }
 
 /** The option's value is an absolute path. Parsing it throws `bad-course`. */
-export function courseOption(description = 'use the course in this folder, not halab’s'): Option {
+export function courseOption(
+  description = 'use the course in this folder, which replaces or extends halab’s',
+): Option {
   return new Option('--course <dir>', description).argParser(courseFolder)
 }

@@ -44,6 +44,18 @@ export function repeat<T>(
   replace(tree, (element) => (element === first ? copies : found.has(element) ? [] : undefined))
 }
 
+/** Like `repeat`, but the elements that match stay, and the copies follow them. `index` counts on from them. */
+export const append: typeof repeat = (tree, selector, items, fill) => {
+  const first = one(tree, selector)
+  const found = selectAll(selector, tree)
+  const copies = items.map((item, index) => {
+    const copy = structuredClone(first)
+    fill(copy, item, found.length + index)
+    return copy
+  })
+  replace(tree, (element) => (element === found.at(-1) ? [element, ...copies] : undefined))
+}
+
 /** Replaces the elements for which `by` returns a list. */
 function replace(tree: Parents, by: (element: Element) => ElementContent[] | undefined): void {
   tree.children = (tree.children as ElementContent[]).flatMap((child) => {

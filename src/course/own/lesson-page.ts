@@ -14,11 +14,12 @@ export interface Place {
   readonly lesson: OwnLesson
 }
 
-/** The lesson's mistakes are shown above its text. */
+/** The page must have its sidebar already. The lesson's mistakes are shown above its text. */
 export function fillLesson(page: Root, place: Place, body: LessonBody): void {
   const mistakes = [...place.lesson.mistakes, ...body.mistakes]
   fillHead(page, place)
-  fillSidebar(page, place)
+  setProperties(page, '.top-level a', { ariaCurrent: undefined })
+  setProperties(page, `.top-level a[href="${place.lesson.href}"]`, { ariaCurrent: 'page' })
   fillTitle(page, place)
   remove(page, '.sl-markdown-content > :not(script)')
   one(page, '.sl-markdown-content').children.unshift(...mistakes.map(mistakeNote), ...body.content)
@@ -49,13 +50,13 @@ function fillHead(page: Root, { outline, module, lesson }: Place): void {
   children.splice(children.indexOf(one(page, 'title')), 0, ...metas)
 }
 
-function fillSidebar(page: Root, { outline, lesson: current }: Place): void {
-  repeat(page, '.top-level > li', outline.modules, (group, { label, lessons }, index) => {
+/** `put` is `repeat` or `append`. */
+export function listInSidebar(page: Root, outline: Outline, put: typeof repeat): void {
+  put(page, '.top-level > li', outline.modules, (group, { label, lessons }, index) => {
     setText(group, '.group-label > span', label)
     setProperties(group, 'sl-sidebar-restore', { dataIndex: String(index) })
     repeat(group, 'details li', lessons, (item, lesson) => {
-      const ariaCurrent = lesson === current ? 'page' : undefined
-      setProperties(item, 'a', { href: lesson.href, dataLab: lesson.lab, ariaCurrent })
+      setProperties(item, 'a', { href: lesson.href, dataLab: lesson.lab, ariaCurrent: undefined })
       setText(item, 'a > span', lesson.title)
     })
   })

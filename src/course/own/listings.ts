@@ -14,7 +14,7 @@ export function listed(lessons: readonly OwnLesson[]) {
   })
 }
 
-const countedModules = ({ modules }: Outline) =>
+export const countedModules = ({ modules }: Outline) =>
   modules
     .map(({ label, lessons }) => ({ label, lessons: listed(lessons) }))
     .filter(({ lessons }) => lessons.length > 0)
@@ -32,10 +32,17 @@ export function fillListings(page: Root, outline: Outline): void {
   }
 }
 
-function fillHeader(page: Root, outline: Outline): void {
-  const labs = [...new Set(lessonsIn(outline).flatMap(({ lab }) => lab ?? []))]
+export function countLabs(page: Root, all: readonly string[]): void {
+  const labs = [...new Set(all)]
   setProperties(page, 'course-progress', { dataLabs: labs.join(' ') })
   setText(page, 'course-progress .words', counted(labs.length, 'lab'))
+}
+
+function fillHeader(page: Root, outline: Outline): void {
+  countLabs(
+    page,
+    lessonsIn(outline).flatMap(({ lab }) => lab ?? []),
+  )
   // The index of the search is built with the site, so it has the manual but not these lessons.
   for (const { properties } of selectAll('course-search', page))
     properties['className'] = [properties['className'] ?? [], 'only-manual'].flat().map(String)
@@ -50,7 +57,12 @@ function fillFrontPage(page: Root, outline: Outline): void {
   const [first] = countedIn(lessonsIn(outline))
   if (first) setProperties(page, 'a.begin', { href: first.href })
   else remove(page, 'resume-lesson')
-  repeat(page, '.course > section', outline.modules, (section, { label, lessons }) => {
+  listOnFrontPage(page, outline, repeat)
+}
+
+/** `put` is `repeat` or `append`. */
+export function listOnFrontPage(page: Root, outline: Outline, put: typeof repeat): void {
+  put(page, '.course > section', outline.modules, (section, { label, lessons }) => {
     setText(section, 'h2', label)
     repeat(section, 'li', lessons, (item, lesson) => {
       setProperties(item, 'a', { href: lesson.href })
@@ -72,7 +84,11 @@ function fillProgress(page: Root, outline: Outline): void {
   setText(page, '.resume-place', modules[0]?.label ?? '')
   setText(page, '.resume-lesson', first?.title ?? '')
   setProperties(page, '.resume a', { href: first?.href ?? '/' })
-  repeat(page, '.progress-module', modules, (section, { label, lessons }) => {
+  listProgress(page, outline, repeat)
+}
+
+export function listProgress(page: Root, outline: Outline, put: typeof repeat): void {
+  put(page, '.progress-module', countedModules(outline), (section, { label, lessons }) => {
     setText(section, 'h2', label)
     setText(section, '.module-words', counted(lessons.length, 'lesson'))
     repeat(section, '.progress-lesson', lessons, (item, { id, href, title }) => {

@@ -3,6 +3,7 @@ import { existsSync, realpathSync } from 'node:fs'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { basename, dirname, join, relative, resolve } from 'node:path'
 import { HalabError } from '../../lib/errors.ts'
+import { extendsHalab, takenByHalab } from '../../grading/labs/extension.ts'
 import { KIT_FILE } from '../../grading/labs/kit-import.ts'
 import { checkoutDir } from '../../lib/paths.ts'
 import { labFiles } from './lab-template.ts'
@@ -37,6 +38,17 @@ export async function createLab({ id, course, module }: LabRequest): Promise<Cre
     throw new HalabError('lab-exists', `${join(root, taken)} already exists`, {
       hint: 'Choose another id for the new lab.',
     })
+  const [ofHalab] = (await extendsHalab(root))
+    ? takenByHalab([`labs/${id}`, ...Object.keys(ofLab)])
+    : []
+  if (ofHalab !== undefined)
+    throw new HalabError(
+      'lab-exists',
+      `${root} adds to halab’s course, which already has ${ofHalab}`,
+      {
+        hint: 'Choose another id for the new lab.',
+      },
+    )
   const ofCourse = inCheckout ? {} : courseFiles(root)
   const files = Object.entries({ ...ofLab, ...ofCourse }).filter(([path]) => !isThere(path))
   for (const [path, content] of files) await write(join(root, path), content)

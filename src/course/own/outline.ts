@@ -15,6 +15,7 @@ const text = z.string().trim().min(1, 'must not be empty')
 const COURSE = object({
   title: text.optional(),
   description: text.optional(),
+  extends: z.literal('halab').optional(),
   modules: z.record(z.string(), text).optional(),
 })
 

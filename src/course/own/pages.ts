@@ -1,11 +1,15 @@
 /** The pages of a course of one's own. The course is read for each page, so a reload shows the author's last change. */
+import { hash } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Root } from 'hast'
 import { toHtml } from 'hast-util-to-html'
 import { htmlToHast } from 'satteri'
+import { extendsHalab } from '../../grading/labs/extension.ts'
+import { addListings, labelledApart, takeSidebar } from './additions.ts'
+import { repeat } from './html.ts'
 import { lessonBody } from './lesson-body.ts'
-import { fillLesson } from './lesson-page.ts'
+import { fillLesson, listInSidebar } from './lesson-page.ts'
 import { fillListings, listed } from './listings.ts'
 import { type Outline, lessonsIn, readOutline } from './outline.ts'
 
@@ -22,15 +26,15 @@ export interface CoursePages {
 }
 
 /** The lists that `src/site/pages/*.json.ts` write for halab's own course. */
-const LISTS: ReadonlyMap<string, (outline: Outline) => unknown> = new Map([
+const LISTS: ReadonlyMap<string, (outline: Outline) => readonly unknown[]> = new Map([
   [
     '/course.json',
-    (outline: Outline): unknown =>
+    (outline: Outline): readonly unknown[] =>
       listed(lessonsIn(outline)).map(({ id, lab = null, partTasks }) => ({ id, lab, partTasks })),
   ],
   [
     '/lessons.json',
-    (outline: Outline): unknown =>
+    (outline: Outline): readonly unknown[] =>
       listed(lessonsIn(outline)).map(({ href, title, lab, firstPart }) => ({
         href,
         title,
@@ -48,40 +52,70 @@ const LESSON_PAGE = /^\/[a-z0-9-]+\/[a-z0-9-]+\/$/
 /** `root` is the folder of the course, and `dist` that of the built site. */
 export function coursePages(root: string, dist: string): CoursePages {
   const built = (path: string) => readFile(join(dist, path, 'index.html'), 'utf8')
+  const builtList = async <T>(path: string) =>
+    JSON.parse(await readFile(join(dist, path), 'utf8')) as readonly T[]
+  const builtIds = async () => (await builtList<{ id: string }>('/course.json')).map(({ id }) => id)
+  /** Changing a page takes a while, and a whole class opens the same lesson at the same time. */
+  const changed = new Map<string, { readonly from: string; readonly text: string }>()
 
-  async function asBuilt(path: string): Promise<string | undefined> {
+  async function read(): Promise<Course> {
+    const outline = await readOutline(root)
+    if (!(await extendsHalab(root))) return { outline, adds: false }
+    return { outline: labelledApart(outline, await builtIds()), adds: true }
+  }
+
+  async function asBuilt(path: string, course: Course): Promise<string | undefined> {
     const html = await built(path).catch(() => undefined)
-    return html && filled(html, await readOutline(root))
+    if (html === undefined) return undefined
+    const from = hash('sha256', html + JSON.stringify(course))
+    const known = changed.get(path)
+    const text = known?.from === from ? known.text : toHtml(withListings(parsed(html), course))
+    changed.set(path, { from, text })
+    return text
   }
 
   async function htmlAt(path: string): Promise<string | undefined> {
-    if (TOP_PAGE.test(path) && path !== FRAME) return asBuilt(path)
+    if (TOP_PAGE.test(path) && path !== FRAME) return asBuilt(path, await read())
     if (!LESSON_PAGE.test(path)) return undefined
-    const outline = await readOutline(root)
+    const course = await read()
+    const { outline, adds } = course
     const lesson = lessonsIn(outline).find(({ href }) => href === path)
     const module = lesson && outline.modules.find(({ lessons }) => lessons.includes(lesson))
-    if (!lesson || !module) return path.startsWith('/manual/') ? asBuilt(path) : undefined
-    return filled(await built(FRAME), outline, (page) =>
-      fillLesson(page, { outline, module, lesson }, lessonBody(root, lesson)),
-    )
+    if (!lesson || !module)
+      return adds || path.startsWith('/manual/') ? asBuilt(path, course) : undefined
+    const page = parsed(await built(FRAME))
+    if (adds) takeSidebar(page, parsed(await built((await builtIds())[0] ?? '')))
+    else listInSidebar(page, outline, repeat)
+    fillLesson(withListings(page, course), { outline, module, lesson }, lessonBody(root, lesson))
+    return toHtml(page)
   }
 
   return {
     async at(path) {
       const list = LISTS.get(path)
-      if (list)
-        return { type: 'application/json', text: JSON.stringify(list(await readOutline(root))) }
+      if (list) {
+        const { outline, adds } = await read()
+        const all = [...(adds ? await builtList(path) : []), ...list(outline)]
+        return { type: 'application/json', text: JSON.stringify(all) }
+      }
       const text = await htmlAt(path)
       return text === undefined ? undefined : { type: 'text/html', text }
     },
     notFound: async () =>
-      filled(await readFile(join(dist, '404.html'), 'utf8'), await readOutline(root)),
+      toHtml(withListings(parsed(await readFile(join(dist, '404.html'), 'utf8')), await read())),
   }
 }
 
-function filled(html: string, outline: Outline, fill?: (page: Root) => void): string {
-  const page = htmlToHast(html) as Root
-  fillListings(page, outline)
-  fill?.(page)
-  return toHtml(page)
+interface Course {
+  readonly outline: Outline
+  /** Whether the course adds to halab's. Otherwise it replaces it. */
+  readonly adds: boolean
+}
+
+const parsed = (html: string): Root => htmlToHast(html) as Root
+
+function withListings(page: Root, { outline, adds }: Course): Root {
+  if (adds) addListings(page, outline)
+  else fillListings(page, outline)
+  return page
 }

@@ -1,6 +1,7 @@
 /** Finds labs and graders in a course: `labs/<id>/lab.ts` exports `lab`, `graders/<id>.ts` exports `grader`. */
-import { access, readdir, stat } from 'node:fs/promises'
-import { join } from 'node:path'
+import { existsSync } from 'node:fs'
+import { access, stat } from 'node:fs/promises'
+import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { manualPage } from '../../lib/manual.ts'
 import { HalabError } from '../../lib/errors.ts'
@@ -8,6 +9,7 @@ import { didYouMean } from '../../lib/nearest.ts'
 import { checkoutDir } from '../../lib/paths.ts'
 import type { EngineName, LabSummary } from '../../wire/lab.ts'
 import type { Grader } from '../grader.ts'
+import { foldersOf, labIdsIn } from './extension.ts'
 import { mistakesInGrader } from './grader-mistakes.ts'
 import { offerKitTo } from './kit-import.ts'
 import type { LabSpec } from './lab-definition.ts'
@@ -19,32 +21,39 @@ export function defineLab(spec: LabSpec): LabSpec {
   return spec
 }
 
-/** Loads all labs below `root`, sorted by id. A broken lab does not prevent the others from being loaded. */
+/**
+ * Loads all labs of the course in `root`, sorted by id; if it extends halab's course, halab's labs come first. A broken
+ * lab does not prevent the others from being loaded. Throws `bad-course`.
+ */
 export async function loadLabs(root: string): Promise<Labs> {
-  const entries = await readdir(join(root, 'labs'), { withFileTypes: true })
-  const ids = entries.filter((entry) => entry.isDirectory()).map(({ name }) => name)
-  const loaded = await Promise.all(ids.sort().map((id) => loadOne(root, id)))
+  const inFolder = async (folder: string) =>
+    Promise.all((await labIdsIn(folder)).map((id) => loadOne(folder, id)))
+  const loaded = (await Promise.all((await foldersOf(root)).map(inFolder))).flat()
   return {
     labs: loaded.filter((each) => 'spec' in each),
     broken: loaded.filter((each): each is BrokenLab => !('spec' in each)),
   }
 }
 
-/** Loads one lab. Throws `unknown-lab`, `lab-broken`, `grader-broken`. */
+/** Loads one lab. Throws `unknown-lab`, `lab-broken`, `grader-broken`, `bad-course`. */
 export async function loadLab(root: string, id: string): Promise<LoadedLab> {
   // The id becomes part of a path, so only well-formed ones are accepted.
   const wellFormed = /^[a-z0-9][a-z0-9-]*$/.test(id)
-  if (!wellFormed || !(await exists(join(root, 'labs', id)))) {
+  const folder = (await foldersOf(root)).find((each) => existsSync(join(each, 'labs', id)))
+  if (!wellFormed || folder === undefined) {
     const { labs } = await loadLabs(root)
     const ids = labs.map(({ spec }) => spec.id)
     throw new HalabError('unknown-lab', `There is no lab ${JSON.stringify(id)}.`, {
       hint: `The labs are ${ids.join(', ')}.${didYouMean(id, ids)}`,
     })
   }
-  const lab = await loadOne(root, id)
+  const lab = await loadOne(folder, id)
   if ('spec' in lab) return lab
   throw labError(lab)
 }
+
+/** The folder of the course that has the lab's files. */
+export const courseOf = ({ folder }: LoadedLab): string => dirname(dirname(folder))
 
 export function labError(lab: BrokenLab): HalabError {
   const { length } = lab.others

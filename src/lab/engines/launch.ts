@@ -2,6 +2,8 @@
  * Launches a lab: checks that the machine has enough memory and disk space, chooses the engine, name and seed if they
  * are not given, and starts the agent.
  */
+import { existsSync } from 'node:fs'
+import { join } from 'node:path'
 import { goldenKey } from '../blueprint/golden-key.ts'
 import { HalabError } from '../../lib/errors.ts'
 import { checkoutDir } from '../../lib/paths.ts'
@@ -66,11 +68,13 @@ export async function launchRun(
   // the image of a Pod has its own.
   if (engine === 'namespaces') await prepareLabs(request, signal)
   const { course = checkoutDir } = request
+  // A course that extends halab's has labs that are not in its folder.
+  const isOwn = course !== checkoutDir && existsSync(join(course, 'labs', request.lab))
   const name = request.name ?? freshName(request.lab)
   const run: RunFile = {
     name,
     lab: request.lab,
-    ...(course !== checkoutDir && { course }),
+    ...(isOwn && { course }),
     engine,
     seed: request.seed ?? Math.floor(Math.random() * 2 ** 31),
     // In the evidence, `ms` 0 is the time when the user requested the lab, even if the preparation took long.

@@ -1,10 +1,11 @@
 /** These tests start `halab` as a process, because only Node itself resolves the import of `halab`. */
-import { appendFile, mkdtemp, readFile, readdir, rm, writeFile } from 'node:fs/promises'
+import { appendFile, mkdir, mkdtemp, readFile, readdir, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { execa } from 'execa'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { createLab } from '../../../course/own/new-lab.ts'
+import { courseOf, loadLab } from '../../../grading/labs/load.ts'
 import { checkoutDir } from '../../../lib/paths.ts'
 
 let course: string
@@ -73,4 +74,22 @@ test('a folder that is not a course is refused', async () => {
   const { exitCode, stderr } = await halab('up', 'tour', '--course', '.')
   expect(exitCode).toBe(2)
   expect(stderr).toMatch(/^halab: bad-course .* has no folder labs/)
+})
+
+test('a course that extends halab’s has the labs of both, and an id of halab’s is refused', async () => {
+  await createLab({ id: 'my-lab', course, module: 'start' })
+  await appendFile(join(course, 'course.yaml'), 'extends: halab\n')
+  const { exitCode, stdout, stderr } = await halab('labs', '--course', '.', '--strict', '--json')
+  expect({ exitCode, stderr }).toEqual({ exitCode: 0, stderr: '' })
+  const ids = (JSON.parse(stdout) as readonly { id: string }[]).map(({ id }) => id)
+  expect([ids.includes('tour'), ids.at(-1)]).toEqual([true, 'my-lab'])
+  expect(courseOf(await loadLab(course, 'tour'))).toBe(checkoutDir)
+
+  await expect(createLab({ id: 'tour', course, module: 'team' })).rejects.toThrow('has labs/tour')
+  await mkdir(join(course, 'labs/tour'))
+  await writeFile(join(course, 'content/start/welcome.md'), '')
+  await expect(loadLab(course, 'my-lab')).rejects.toMatchObject({
+    code: 'bad-course',
+    message: expect.stringContaining('already has labs/tour, content/start/welcome.md'),
+  })
 })

@@ -15,6 +15,7 @@ import {
 import { checkoutDir, stateDir } from '../../../lib/paths.ts'
 import { programsOf } from '../../../wire/addons.ts'
 import type { EngineName } from '../../../wire/lab.ts'
+import { courseOf } from '../../../grading/labs/load.ts'
 import type { ForCourse } from '../../parsing/course-option.ts'
 import { prepare } from '../machine/prepare.ts'
 import type { PlannedLab } from './verify-plans.ts'
@@ -85,12 +86,12 @@ export async function runLive(
 
 async function memoryOf(
   labs: readonly PlannedLab[],
-  { engine, resume, course = checkoutDir }: LiveOptions,
+  { engine, resume }: LiveOptions,
 ): ReturnType<typeof openMemory> {
   const folder = join(stateDir(), 'gate', engine)
   if (resume === 'fresh') await forgetAll(folder)
   const contents = new Map<string, string>()
   for (const { lab } of labs)
-    contents.set(lab.spec.id, await contentOf(checkoutDir, lab.spec.id, engine, course))
+    contents.set(lab.spec.id, await contentOf(checkoutDir, lab.spec.id, engine, courseOf(lab)))
   return openMemory(folder, contents)
 }

@@ -13,7 +13,14 @@ import {
   attemptsOf,
   solutionOf,
 } from '../../../grading/gate/index.ts'
-import { labError, loadLab, loadLabs, requireEngine, runsOn } from '../../../grading/labs/load.ts'
+import {
+  courseOf,
+  labError,
+  loadLab,
+  loadLabs,
+  requireEngine,
+  runsOn,
+} from '../../../grading/labs/load.ts'
 import type { LoadedLab } from '../../../grading/labs/loaded-lab.ts'
 import { didYouMean } from '../../../lib/nearest.ts'
 import { checkoutDir } from '../../../lib/paths.ts'
@@ -86,7 +93,7 @@ function narrowed(labs: readonly PlannedLab[], only: readonly string[]): Planned
     .filter(({ plan }) => plan.length > 0)
 }
 
-/** Loads the labs with these ids or, if there are no ids, all labs that run on this engine. */
+/** Loads the labs with these ids or, if there are no ids, all labs in the course's folder that run on this engine. */
 async function labsToVerify(
   course: string,
   ids: readonly string[],
@@ -99,7 +106,7 @@ async function labsToVerify(
   }
   const { labs, broken } = await loadLabs(course)
   const [first] = broken
-  if (!first) return labs.filter(({ spec }) => runsOn(spec, engine))
+  if (!first) return labs.filter((lab) => courseOf(lab) === course && runsOn(lab.spec, engine))
   throw labError(first)
 }
 

@@ -2,7 +2,7 @@
 import { join } from 'node:path'
 import { HalabError } from '../../../lib/errors.ts'
 import { contentOf } from '../../../grading/gate/index.ts'
-import { loadLab, requireEngine } from '../../../grading/labs/load.ts'
+import { courseOf, loadLab, requireEngine } from '../../../grading/labs/load.ts'
 import type { LoadedLab } from '../../../grading/labs/loaded-lab.ts'
 import { checkoutDir, stateDir } from '../../../lib/paths.ts'
 import { coresHere, memoryHere } from '../../../lib/resources.ts'
@@ -86,7 +86,8 @@ async function reportOf(
   io: Io,
   signal: AbortSignal,
 ): Promise<GradeReport> {
-  const { course = checkoutDir, fresh = false, sharedUser = false } = options
+  const { fresh = false, sharedUser = false } = options
+  const course = courseOf(lab)
   const timeoutMs = timeoutMsOf(options)
   const { id, title } = lab.spec
   requireEngine(lab.spec, 'namespaces')
