@@ -1,4 +1,4 @@
-/** The command line of `halab grade`. */
+/** The command line of `halab handout` and `halab grade`. */
 import { Option } from 'commander'
 import { manualPage } from '../../../lib/manual.ts'
 import type { AddCommand, End } from '../../parsing/add-command.ts'
@@ -7,6 +7,7 @@ import { courseOption } from '../../parsing/course-option.ts'
 import type { Io } from '../../output/io.ts'
 import { stopSignals } from '../../stop-signals.ts'
 import type { GradeOptions } from './grade.ts'
+import type { HandoutOptions } from './handout.ts'
 
 const GRADE_HELP = `
 Each script or manifest runs on a fresh lab. After an interruption, the same command continues.
@@ -16,7 +17,26 @@ Examples:
   halab grade backup-restore download.zip --list             who has submitted what
   halab grade backup-restore download.zip --csv grades.csv   the bulk download of a platform`
 
+const HANDOUT_HELP = `
+The handout is Markdown. It has the tasks with their ids, how to answer questions, what to hand in
+and where to practise, but no hint and no solution.
+Manual: ${manualPage('grading')}
+Example:
+  halab handout failover-timing --deadline '2 March, 18:00' --out homework.md`
+
 export function addGradeCommand(command: AddCommand, io: Io, end: End): void {
+  command('handout <lab>', 'write what students need to know to do a lab as homework')
+    .option('--deadline <text>', 'when the work is due, in your words')
+    .option('--late <text>', 'your rule for late work')
+    .option('--practise <text>', 'where students can practise; by default on their own machines')
+    .option('--recordings', 'accept a recording of work by hand instead of a script')
+    .option('--out <file>', 'write to this file; by default to standard output')
+    .addOption(courseOption())
+    .addHelpText('after', HANDOUT_HELP)
+    .action(async (lab: string, options: HandoutOptions) => {
+      const { handout } = await import('./handout.ts')
+      end(await handout(lab, options, io))
+    })
   command('grade <lab> <work...>', 'grade submitted scripts, manifests and recorded runs')
     .option('--jobs <n>', 'how many labs to run at the same time', positiveNumber)
     .option('--timeout <seconds>', 'stop a script after this time; by default 300', seconds)
