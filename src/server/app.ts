@@ -12,6 +12,7 @@ import { lessonRoutes } from './lessons.ts'
 import { ALLOW, type Access } from './people/access.ts'
 import { SERVER_LIMITS } from './limits.ts'
 import { answerErrors, noSession } from './replies.ts'
+import { agendaRoutes } from './routes/agenda.ts'
 import { archiveRoutes } from './routes/archives.ts'
 import { classRoutes } from './routes/class.ts'
 import { classDataRoutes } from './routes/class-data.ts'
@@ -138,6 +139,7 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
   classRoutes(app, context)
   classDataRoutes(app, context)
   classLabRoutes(app, context)
+  agendaRoutes(app, context)
   app.get(HEALTH_PATH, ALLOW.everyone, (_request, reply) => reply.type('text/plain').send('ok\n'))
   app.get('/metrics', ALLOW.owner, async (_request, reply) => {
     const { registry } = context.metrics

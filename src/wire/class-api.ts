@@ -49,6 +49,7 @@
  *   POST   /api/class/forget    {}                204; deletes all data of the class. The owner has to name it: `?class=ID`
  */
 import type { ErrorBody } from '../lib/errors.ts'
+import type { Agenda, ClassTimer } from './agenda-api.ts'
 import type { FaultName, FaultOptions } from './faults.ts'
 import type { SendingSummary } from './outbox-api.ts'
 import type { PersonSummary, Role } from './person.ts'
@@ -96,6 +97,7 @@ export interface SeatState extends ClassTime {
   /** The lesson that the class is on. It is offered, and never opened by itself. */
   readonly lesson: string | null
   readonly message: ClassMessage | null
+  readonly timer?: ClassTimer
   readonly flag: Flag | null
   /** The place in the queue for help, from 1 on; null without a flag. */
   readonly place: number | null
@@ -195,6 +197,9 @@ export interface ClassState extends ClassTime {
   /** The lessons of the class; empty if it is the whole course. */
   readonly lessons: readonly string[]
   readonly message: ClassMessage | null
+  readonly timer?: ClassTimer
+  /** Absent if the class is closed, or has no lesson of the plan. */
+  readonly agenda?: Agenda
   /** Sorted by who needs attention. */
   readonly seats: readonly SeatTile[]
   readonly reasons: readonly CommonReason[]

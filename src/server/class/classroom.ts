@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { HalabError } from '../../lib/errors.ts'
 import type { ClassChange, OpenRequest } from '../../wire/class-api.ts'
 import type { Person } from '../people/person.ts'
+import { withLesson } from './agenda/place.ts'
 import type { ClassBook } from './book.ts'
 import { newCode } from './codes.ts'
 import type { Consents } from './consents.ts'
@@ -90,6 +91,7 @@ export function createClassroom(book: ClassBook, consents: Consents, now: () => 
         ...record,
         forgetAt,
         ...fields,
+        agenda: withLesson(record, fields.lesson, now()),
         ...(seats !== undefined && { seatLimit: seats }),
         ...(isReopened && { closedAt: null, endsAt: fields.endsAt ?? inADay }),
       })

@@ -8,6 +8,8 @@ export const CLASS_LIMITS = {
   /** How many codes may be tried a minute. A whole class comes from one address within the same minute. */
   triesPerAddress: 300,
   triesOverall: 600,
+  /** How long a timer says that the time is up: long enough for those who look up late. */
+  timeIsUpMs: 120_000,
 
   /** A learner's own machine reports at most once a second. The rest is for repeated attempts. */
   reportsPerMinute: 90,

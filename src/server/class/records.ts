@@ -1,4 +1,5 @@
 /** What is stored of a class and its members. */
+import type { AgendaPlace, ClassTimer } from '../../wire/agenda-api.ts'
 import type { ClassMessage, SeatReport } from '../../wire/class-api.ts'
 import type { Person } from '../people/person.ts'
 
@@ -19,6 +20,8 @@ export interface ClassRecord {
   readonly lesson: string | null
   readonly lessons: readonly string[]
   readonly message: ClassMessage | null
+  readonly agenda?: AgendaPlace
+  readonly timer?: ClassTimer
 }
 
 /** A learner, a helper or an instructor of a class. */

@@ -29,6 +29,8 @@ export function classOf(row: Row): ClassRecord {
     lesson: textOrNull(row['lesson']),
     lessons: (json(row['lessons']) ?? []) as ClassRecord['lessons'],
     message: json(row['message']) as ClassRecord['message'],
+    agenda: (json(row['agenda']) ?? undefined) as ClassRecord['agenda'],
+    timer: (json(row['timer']) ?? undefined) as ClassRecord['timer'],
   }
 }
 
@@ -47,6 +49,8 @@ export function classRow(record: ClassRecord): Values {
     lesson: record.lesson,
     lessons: JSON.stringify(record.lessons),
     message: asJson(record.message),
+    agenda: asJson(record.agenda ?? null),
+    timer: asJson(record.timer ?? null),
   }
 }
 

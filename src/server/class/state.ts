@@ -19,6 +19,7 @@ import type { Person } from '../people/person.ts'
 import type { CourseLesson } from '../pool/course.ts'
 import type { FindProgress } from '../store/class-progress.ts'
 import type { Activity } from './activity.ts'
+import { agendaOf, timerOf } from './agenda/place.ts'
 import type { ClassBook } from './book.ts'
 import { showCode } from './codes.ts'
 import type { Consents } from './consents.ts'
@@ -70,6 +71,8 @@ export function classState(sources: ClassSources, record: ClassRecord, viewer: P
     code: showCode(record.code),
     joinUrl: `${joinPage}#${showCode(record.code)}`,
     message: isOver(message?.until ?? null, sources.now()) ? null : message,
+    timer: timerOf(record, sources.now()),
+    agenda: agendaOf(record, sources.course),
     seats,
     reasons: reasonsOf(sources, seats),
     sending: sources.sendingOf(record.id),
@@ -98,6 +101,7 @@ export function seatState(sources: ClassSources, record: ClassRecord, member: Me
     seat: member.seat ?? 0,
     name: member.name,
     message: isOver(message?.until ?? null, now()) ? null : message,
+    timer: timerOf(record, now()),
     flag: flagOf(book, member),
     place: member.flag ? waiting.indexOf(member.flag.at) + 1 : null,
     watchers: consents.of(member.id),

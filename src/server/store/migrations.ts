@@ -247,4 +247,8 @@ export const MIGRATIONS: readonly string[] = [
   UPDATE classes SET forget_at = forget_at_6;
   ALTER TABLE classes DROP COLUMN forget_at_6;
   `,
+  `
+  ALTER TABLE classes ADD COLUMN agenda TEXT;
+  ALTER TABLE classes ADD COLUMN timer TEXT;
+  `,
 ]

@@ -14,7 +14,7 @@ interface ClassHead {
   show(state: ClassState): void
 }
 
-export function classHead(desk: Desk): ClassHead {
+export function classHead(desk: Desk, forPresenter: readonly HTMLElement[]): ClassHead {
   const title = el('h2')
   const lesson = el('span', { class: 'class-lesson' })
   const code = el('span', { class: 'class-code', translate: 'no' })
@@ -39,6 +39,7 @@ export function classHead(desk: Desk): ClassHead {
   const actions = el(
     'div',
     { class: 'class-actions', role: 'group', 'aria-label': 'For everyone' },
+    ...forPresenter,
     ...(leads ? [more, lead, message, lock] : []),
     projector,
     ...(leads ? [menu] : []),

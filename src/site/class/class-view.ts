@@ -4,6 +4,7 @@ import { counted } from '../../lib/words.ts'
 import { el } from '../elements/dom.ts'
 import { setLinkedText } from '../elements/manual-links.ts'
 import { coursePanel } from '../lti/course-panel.ts'
+import { presenter } from './agenda/presenter.ts'
 import { classHead } from './class-head.ts'
 import { commonReasons } from './common-reasons.ts'
 import type { Desk } from './desk.ts'
@@ -26,7 +27,8 @@ export function classView(desk: Desk): ClassView {
     filter = { ...filter, ...wanted }
     render(desk.state())
   }
-  const head = classHead(desk)
+  const agenda = presenter(desk)
+  const head = classHead(desk, agenda.buttons)
   const notice = el('p', { class: 'class-notice', role: 'status' })
   const sending = sendingLine(desk)
   const help = helpLine(desk)
@@ -39,6 +41,7 @@ export function classView(desk: Desk): ClassView {
     filter = currentFilter(filter, state)
     const shown = seatsShown(state, filter)
     head.show(state)
+    agenda.show(state)
     setLinkedText(notice, noticeWords(state, desk.person).join(' '))
     sending.show(state)
     help.show(state.seats)
@@ -60,6 +63,7 @@ export function classView(desk: Desk): ClassView {
       head.element,
       notice,
       sending.element,
+      agenda.element,
       el('div', { class: 'class-now' }, help.element, reasons.element),
       filters.element,
       grid.element,

@@ -6,6 +6,7 @@ import type { ClassState } from '../../wire/class-api.ts'
 import { clockWords, minutesUntil, spanWords } from '../../lib/words.ts'
 import { button, el, setText } from '../elements/dom.ts'
 import type { CourseOutline } from '../progress/outline.ts'
+import { countdown } from '../seat/countdown.ts'
 import { qrCode } from './qr-code.ts'
 import { doneWithLesson, lessonTitle, waitingForHelp } from './seats.ts'
 
@@ -17,6 +18,7 @@ interface Projector {
 export function projector(course: CourseOutline): Projector {
   const title = el('p', { class: 'projector-title' })
   const lesson = el('h2')
+  const timer = countdown('projector-timer')
   const facts = Object.fromEntries(
     ['done', 'time', 'queue'].map((name) => [name, el('dd')]),
   ) as Record<'done' | 'time' | 'queue', HTMLElement>
@@ -50,6 +52,7 @@ export function projector(course: CourseOutline): Projector {
         { class: 'projector-lesson' },
         title,
         lesson,
+        timer.element,
         el(
           'dl',
           {},
@@ -64,6 +67,7 @@ export function projector(course: CourseOutline): Projector {
       const now = Date.now()
       setText(title, state.title)
       setText(lesson, lessonTitle(course, state.lesson) || 'We begin soon')
+      timer.show(state.timer)
       const done = doneWithLesson(state, course)
       setText(facts.done, done === null ? '–' : `${done} of ${seats.length}`)
       facts.done.parentElement?.toggleAttribute('hidden', done === null)

@@ -10,6 +10,7 @@ import { button, el, setAttributes, setText } from '../elements/dom.ts'
 import { errorBlock } from '../elements/error-block.ts'
 import { followState } from '../lab-state/follow-state.ts'
 import { askForHelp } from './ask-for-help.ts'
+import { countdown } from './countdown.ts'
 import { notices } from './notices.ts'
 import { timeLeft } from './time-left.ts'
 
@@ -21,6 +22,7 @@ class ClassSeat extends HTMLElement {
   #abort: AbortController | undefined
   #state: SeatState | undefined
   readonly #time = el('span', { class: 'seat-time' })
+  readonly #timer = countdown('seat-timer')
   readonly #error = el('div', { class: 'seat-error', role: 'alert', hidden: true })
   readonly #help = askForHelp((action) => this.#act(action))
   readonly #notices = notices((action) => this.#act(action))
@@ -30,6 +32,7 @@ class ClassSeat extends HTMLElement {
     this.#abort = new AbortController()
     const { signal } = this.#abort
     this.append(this.#time, this.#help.element, this.#notices.element, this.#error)
+    this.prepend(this.#timer.element)
     void followState<SeatState>('/ws/seat', { state: (state) => this.#show(state) }, signal)
     const clock = setInterval(() => this.#tick(), CLOCK_MS)
     signal.addEventListener('abort', () => clearInterval(clock))
@@ -42,6 +45,7 @@ class ClassSeat extends HTMLElement {
 
   #show(state: SeatState) {
     this.#state = state
+    this.#timer.show(state.timer)
     this.#help.render(state)
     this.#notices.render(state)
     this.#tick()

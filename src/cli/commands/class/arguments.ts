@@ -1,5 +1,6 @@
 /** Parsers for the arguments of `halab class`. Each throws commander's InvalidArgumentError. */
 import { InvalidArgumentError } from 'commander'
+import { TIMER_INPUT } from '../../../wire/agenda-api.ts'
 import { ROSTER_FIELDS, type RosterRequest } from '../../../wire/class-api.ts'
 
 const CLOCK = /^([01]?\d|2[0-3]):([0-5]\d)$/
@@ -36,6 +37,12 @@ function laterTime(text: string, now: Date): Date | undefined {
 }
 
 const isoTime = (text: string): Date | undefined => (ISO.test(text) ? new Date(text) : undefined)
+
+export function timerMinutes(text: string): number | 'off' {
+  if (text === 'off') return text
+  if (/^[1-9]\d*$/.test(text) && Number(text) <= TIMER_INPUT.minutes) return Number(text)
+  throw new InvalidArgumentError(`Write whole minutes from 1 to ${TIMER_INPUT.minutes}, or off.`)
+}
 
 /** Adds one value of `--seat`, which takes several numbers, separated by blanks or commas. */
 export function seatNumbers(text: string, before: readonly number[] = []): readonly number[] {

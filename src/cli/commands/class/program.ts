@@ -6,7 +6,7 @@ import { CLASS_INPUT } from '../../../wire/class-limits.ts'
 import { FAULTS } from '../../../wire/faults.ts'
 import { type AddCommand, adderTo, type End, HELP_COMMAND } from '../../parsing/add-command.ts'
 import { positiveNumber, wholeNumber } from '../../parsing/arguments.ts'
-import { endTime, rosterColumns, seatNumbers } from './arguments.ts'
+import { endTime, rosterColumns, seatNumbers, timerMinutes } from './arguments.ts'
 import type { OpenOptions } from './open.ts'
 import { courseOption } from '../../parsing/course-option.ts'
 import { servedEngineOption } from '../../parsing/engine-option.ts'
@@ -127,6 +127,12 @@ function addMessages(add: AddCommand, io: Io, end: End): void {
     .option('--minutes <n>', 'for this long; by default until the next message', positiveNumber)
     .action(async (text: string[], options: ForClass & { minutes?: number }) => {
       end(await (await load()).sendMessage(options.class, text.join(' '), options.minutes, io))
+    })
+  add('timer', 'show everyone a countdown for an exercise; nothing ends with it')
+    .addArgument(new Argument('<minutes>', 'how long, or off').argParser(timerMinutes))
+    .addArgument(new Argument('[label...]', 'what the time is for'))
+    .action(async (minutes: number | 'off', label: string[], { class: id }: ForClass) => {
+      end(await (await import('./timer.ts')).setTimer(id, minutes, label.join(' '), io))
     })
   add('lesson <lesson>', 'offer a lesson to all learners').action(
     async (lesson: string, { class: id }: ForClass) => {

@@ -4,6 +4,7 @@ import { clockWords, counted, minutesSince, spanWords } from '../../../lib/words
 import { type Io, paint } from '../../output/io.ts'
 import { table } from '../../output/table.ts'
 import { labsLine } from './labs.ts'
+import { presenterLines } from './timer.ts'
 import { lasts, oneLine } from './words.ts'
 
 const STANDINGS: Readonly<
@@ -36,6 +37,7 @@ export function renderClass(state: ClassState, io: Io, nowMs: number, most = Inf
   return [
     ...heading(state, bold, nowMs),
     ...(message ? [`Message: “${oneLine(message.text)}”`] : []),
+    ...presenterLines(state, nowMs),
     ...[labsLine(labs)].filter((line) => line !== ''),
     ...reasons.map(({ seats: held, lab, task, code, hint }) => {
       const where = `${counted(held.length, 'learner')}: ${bold(code)} (${lab}, ${task})`
