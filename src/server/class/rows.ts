@@ -31,6 +31,8 @@ export function classOf(row: Row): ClassRecord {
     lessons: (json(row['lessons']) ?? []) as ClassRecord['lessons'],
     message: json(row['message']) as ClassRecord['message'],
     ...(json(row['days']) as DaysChange | null),
+    agenda: (json(row['agenda']) ?? undefined) as ClassRecord['agenda'],
+    timer: (json(row['timer']) ?? undefined) as ClassRecord['timer'],
   }
 }
 
@@ -50,6 +52,8 @@ export function classRow(record: ClassRecord): Values {
     lessons: JSON.stringify(record.lessons),
     message: asJson(record.message),
     days: asJson(daysOf(record)),
+    agenda: asJson(record.agenda ?? null),
+    timer: asJson(record.timer ?? null),
   }
 }
 

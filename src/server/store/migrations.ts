@@ -249,5 +249,7 @@ export const MIGRATIONS: readonly string[] = [
   `,
   `
   ALTER TABLE classes ADD COLUMN days TEXT;
+  ALTER TABLE classes ADD COLUMN agenda TEXT;
+  ALTER TABLE classes ADD COLUMN timer TEXT;
   `,
 ]

@@ -13,7 +13,7 @@ interface ClassHead {
   show(state: ClassState): void
 }
 
-export function classHead(desk: Desk): ClassHead {
+export function classHead(desk: Desk, forPresenter: readonly HTMLElement[]): ClassHead {
   const title = el('h2')
   const lesson = el('span', { class: 'class-lesson' })
   const code = el('span', { class: 'class-code', translate: 'no' })
@@ -37,6 +37,7 @@ export function classHead(desk: Desk): ClassHead {
   const actions = el(
     'div',
     { class: 'class-actions', role: 'group', 'aria-label': 'For everyone' },
+    ...forPresenter,
     ...(leads ? [more.element, lead, message, lock] : []),
     projector,
     ...(leads ? [menu] : []),

@@ -3,6 +3,7 @@ import type { ClassState } from '../../wire/class-api.ts'
 import { counted } from '../../lib/words.ts'
 import { el } from '../elements/dom.ts'
 import { coursePanel } from '../lti/course-panel.ts'
+import { presenter } from './agenda/presenter.ts'
 import { classHead } from './class-head.ts'
 import { classNotices } from './class-notices.ts'
 import { commonReasons } from './common-reasons.ts'
@@ -25,7 +26,8 @@ export function classView(desk: Desk): ClassView {
     filter = { ...filter, ...wanted }
     render(desk.state())
   }
-  const head = classHead(desk)
+  const agenda = presenter(desk)
+  const head = classHead(desk, agenda.buttons)
   const notice = classNotices(desk)
   const sending = sendingLine(desk)
   const help = helpLine(desk)
@@ -38,6 +40,7 @@ export function classView(desk: Desk): ClassView {
     filter = currentFilter(filter, state)
     const shown = seatsShown(state, filter)
     head.show(state)
+    agenda.show(state)
     notice.show(state)
     sending.show(state)
     help.show(state.seats)
@@ -59,6 +62,7 @@ export function classView(desk: Desk): ClassView {
       head.element,
       notice.element,
       sending.element,
+      agenda.element,
       el('div', { class: 'class-now' }, help.element, reasons.element),
       filters.element,
       grid.element,

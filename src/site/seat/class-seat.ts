@@ -10,6 +10,7 @@ import { button, el, setAttributes, setText } from '../elements/dom.ts'
 import { errorBlock } from '../elements/error-block.ts'
 import { followState } from '../lab-state/follow-state.ts'
 import { askForHelp } from './ask-for-help.ts'
+import { countdown } from './countdown.ts'
 import { notices } from './notices.ts'
 import { timeLeft } from './time-left.ts'
 
@@ -22,6 +23,7 @@ class ClassSeat extends HTMLElement {
   #state: SeatState | undefined
   readonly #who = el('a', { class: 'seat-who', href: '/join/', hidden: true })
   readonly #time = el('span', { class: 'seat-time' })
+  readonly #timer = countdown('seat-timer')
   readonly #error = el('div', { class: 'seat-error', role: 'alert', hidden: true })
   readonly #help = askForHelp((action) => this.#act(action))
   readonly #notices = notices((action) => this.#act(action))
@@ -30,7 +32,7 @@ class ClassSeat extends HTMLElement {
     if (this.#abort) return
     this.#abort = new AbortController()
     const { signal } = this.#abort
-    this.append(this.#who, this.#time, this.#help.element, this.#notices.element, this.#error)
+    this.append(this.#who, this.#timer.element, this.#time, this.#help.element, this.#notices.element, this.#error)
     void followState<SeatState>('/ws/seat', { state: (state) => this.#show(state) }, signal)
     const clock = setInterval(() => this.#tick(), CLOCK_MS)
     signal.addEventListener('abort', () => clearInterval(clock))
@@ -47,6 +49,7 @@ class ClassSeat extends HTMLElement {
     this.#who.hidden = false
     this.#who.title = `You are ${name}, seat ${seat}, in “${title}”`
     this.#who.replaceChildren(el('strong', {}, name), ' ', el('span', {}, title))
+    this.#timer.show(state.timer)
     this.#help.render(state)
     this.#notices.render(state)
     this.#tick()

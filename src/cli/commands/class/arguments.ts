@@ -1,5 +1,6 @@
 /** Parsers for the arguments of `halab class`. Each throws commander's InvalidArgumentError. */
 import { InvalidArgumentError } from 'commander'
+import { TIMER_INPUT } from '../../../wire/agenda-api.ts'
 import { ROSTER_FIELDS, type RosterRequest } from '../../../wire/class-api.ts'
 import type { DailyHours } from '../../../wire/days-api.ts'
 
@@ -47,6 +48,12 @@ export function dailyHours(text: string): DailyHours {
   if (clocks.length !== 2 || !clocks.every((clock) => CLOCK.test(clock)) || from === to)
     throw new InvalidArgumentError('Write two different times, such as 09:00-17:00.')
   return { from, to, timeZone: new Intl.DateTimeFormat().resolvedOptions().timeZone }
+}
+
+export function timerMinutes(text: string): number | 'off' {
+  if (text === 'off') return text
+  if (/^[1-9]\d*$/.test(text) && Number(text) <= TIMER_INPUT.minutes) return Number(text)
+  throw new InvalidArgumentError(`Write whole minutes from 1 to ${TIMER_INPUT.minutes}, or off.`)
 }
 
 /** Adds one value of `--seat`, which takes several numbers, separated by blanks or commas. */

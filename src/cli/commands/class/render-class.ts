@@ -5,6 +5,7 @@ import { clockWords, counted, minutesSince, spanWords } from '../../../lib/words
 import { type Io, paint } from '../../output/io.ts'
 import { table } from '../../output/table.ts'
 import { labsLine } from './labs.ts'
+import { presenterLines } from './timer.ts'
 import { hoursLine, lasts, oneLine } from './words.ts'
 
 const STANDINGS: Readonly<
@@ -40,6 +41,7 @@ export function renderClass(state: ClassState, io: Io, nowMs: number, most = Inf
     ...(message
       ? [oneLine(`Message from ${message.from ?? 'Instructor'}: “${message.text}”`)]
       : []),
+    ...presenterLines(state, nowMs),
     ...[labsLine(labs)].filter((line) => line !== ''),
     ...reasons.flatMap((reason) => {
       const { seats: held, words, hint } = reason
