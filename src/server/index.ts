@@ -298,6 +298,7 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
           outbox[Symbol.asyncDispose](),
           pool[Symbol.asyncDispose](),
           classParts.classLabs[Symbol.asyncDispose](),
+          classParts.debriefing[Symbol.asyncDispose](),
         ])
         store[Symbol.dispose]()
         if (store.unwritten) log.error(store.unwritten, 'progress lost')

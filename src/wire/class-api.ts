@@ -330,7 +330,7 @@ export interface RosterPreview {
 /** A class with everything that belongs to it, to move it to another machine. */
 export interface ClassFile {
   readonly format: 'halab-class'
-  readonly version: 1 | 2
+  readonly version: 1 | 2 | 3
   readonly exportedAt: string
   readonly class: {
     readonly id: string
@@ -346,6 +346,8 @@ export interface ClassFile {
   }
   readonly people: readonly ClassFilePerson[]
   readonly roster: readonly RosterPerson[]
+  /** From version 3 on: the learners' predictions, and digests of their runs. Only the server reads them. */
+  readonly debriefing?: unknown
 }
 export interface ClassFilePerson {
   readonly id: string

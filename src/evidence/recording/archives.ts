@@ -60,6 +60,29 @@ async function archiveIds(only: ReadonlySet<string> | undefined): Promise<string
   return ids.filter((id) => ARCHIVE_ID.test(id) && (only?.has(nameIn(id)) ?? true))
 }
 
+export interface StoredRun {
+  readonly run: RunSummary
+  /** The evidence as it was written, from the byte `start` on. */
+  lines(start: number): Promise<Readable>
+  /** The last results, not checked; undefined if there are none. */
+  results(): Promise<unknown>
+}
+
+/** Yields each of these runs that has an archive, together with the archive. */
+export async function* findArchives<Run extends Pick<RunSummary, 'name' | 'startedAt'>>(
+  runs: readonly Run[],
+): AsyncIterable<readonly [Run, StoredRun]> {
+  if (runs.length === 0) return
+  for (const id of await archiveIds(new Set(runs.map(({ name }) => name)))) {
+    const run = await json<RunSummary>(id, 'run')
+    const found = runs.find((each) => each.name === nameIn(id) && each.startedAt === run?.startedAt)
+    if (!run || !found) continue
+    const lines = async (start: number) =>
+      (await openKept(evidenceOf(id))).createReadStream({ start })
+    yield [found, { run, lines, results: () => json(id, 'results') }]
+  }
+}
+
 /** Deletes the archives of these runs. Throws if one cannot be deleted. */
 export async function removeArchives(
   runs: readonly Pick<RunSummary, 'name' | 'startedAt'>[],

@@ -9,6 +9,7 @@ import { inTransaction, type Store } from '../store/database.ts'
 import { mergeFile } from '../store/merge.ts'
 import { PROGRESS_TABLES } from '../store/progress.ts'
 import type { Person } from '../people/person.ts'
+import { type DebriefingFile, restoreDebriefing } from './debriefing/transfer.ts'
 import type { ClassRecord, LogEntry, Member } from './records.ts'
 import { classOf, classRow, memberOf, memberRow, type Row } from './rows.ts'
 
@@ -47,6 +48,7 @@ export interface WholeClass {
   readonly members: readonly Member[]
   readonly roster: readonly RosterPerson[]
   readonly results: readonly Required<Pick<ClassFilePerson, 'id' | 'progress' | 'checked'>>[]
+  readonly debriefing?: DebriefingFile
 }
 
 export function createClassBook(store: Store, warn: (error: unknown) => void): ClassBook {
@@ -178,7 +180,7 @@ export function createClassBook(store: Store, warn: (error: unknown) => void): C
       classes.delete(classId)
       rosterSizes.delete(classId)
     },
-    restore({ record, members, roster, results }) {
+    restore({ record, members, roster, results, debriefing }) {
       load()
       store.change((database) =>
         inTransaction(database, () => {
@@ -189,6 +191,7 @@ export function createClassBook(store: Store, warn: (error: unknown) => void): C
             mergeFile(database, id, progress)
             restoreChecked(database, id, checked)
           }
+          restoreDebriefing(database, members, debriefing)
         }),
       )
       classes.set(record.id, record)
@@ -223,6 +226,8 @@ function deletePeople(database: DatabaseSync, ids: readonly string[]): void {
     const remove = database.prepare(`DELETE FROM ${table} WHERE person = ?`)
     for (const id of ids) remove.run(id)
   }
+  for (const table of ['run_digests', 'predictions'])
+    for (const id of ids) database.prepare(`DELETE FROM ${table} WHERE person = ?`).run(id)
   const remove = database.prepare('DELETE FROM people WHERE id = ?')
   for (const id of ids) remove.run(id)
 }

@@ -15,6 +15,8 @@ import { createActivity } from './activity.ts'
 import { createClassBook } from './book.ts'
 import { createClassroom } from './classroom.ts'
 import { createConsents } from './consents.ts'
+import { createDebriefing } from './debriefing/index.ts'
+import { nothingWithheld } from './debriefing/withheld.ts'
 import { createFeeds } from './feeds.ts'
 import { createForgetting } from './forget.ts'
 import { createHints } from './hints.ts'
@@ -112,6 +114,12 @@ export function createClassParts(options: ClassOptions): ClassParts {
       warn,
       labs: classLabs,
       now: Date.now,
+    }),
+    debriefing: createDebriefing({
+      ...options,
+      classes,
+      isWithheld: nothingWithheld,
+      ownersFor: (person) => [person],
     }),
     ownMachines: createOwnMachines(classes),
     endWatch: (learner, watcher) => sockets.endWatch(watcher, learner),

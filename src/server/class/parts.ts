@@ -4,6 +4,7 @@ import type { Activity } from './activity.ts'
 import type { ClassBook } from './book.ts'
 import type { Classroom } from './classroom.ts'
 import type { Consents } from './consents.ts'
+import type { Debriefing } from './debriefing/index.ts'
 import type { Feeds } from './feeds.ts'
 import type { Forgetting } from './forget.ts'
 import type { Joining } from './joining.ts'
@@ -19,6 +20,7 @@ export interface ClassParts {
   readonly joining: Joining
   readonly classSources: ClassSources
   readonly classLabs: ClassLabs
+  readonly debriefing: Debriefing
   readonly feeds: Feeds
   readonly forgetting: Forgetting
   readonly ownMachines: OwnMachines

@@ -5,12 +5,13 @@ import type { ClassFile, ClassFilePerson } from '../../wire/class-api.ts'
 import { firstMistake, ID, LESSON } from '../input.ts'
 import { progressFile, PROGRESS_FILE } from '../store/progress-file.ts'
 import { showCode } from './codes.ts'
+import { DEBRIEFING_FILE } from './debriefing/transfer.ts'
 import { cleanName } from './joining.ts'
 import { CLASS_LIMITS } from './limits.ts'
 import type { ClassRecord } from './records.ts'
 import type { ClassSources } from './state.ts'
 
-const VERSION = 2
+const VERSION = 3
 
 const time = z.iso.datetime({ precision: 3 })
 const name = z.string().max(1_000).transform(cleanName)
@@ -56,7 +57,7 @@ const person = z
 const HEAD = z.object({ format: z.literal('halab-class'), version: z.int().min(1) })
 const FILE: z.ZodType<ClassFile> = z.strictObject({
   format: z.literal('halab-class'),
-  version: z.literal([1, VERSION]),
+  version: z.literal([1, 2, VERSION]),
   exportedAt: time,
   class: z.strictObject({
     id: z.uuid(),
@@ -81,6 +82,7 @@ const FILE: z.ZodType<ClassFile> = z.strictObject({
     }
   }),
   roster: z.array(listed).max(CLASS_LIMITS.rosterPeople),
+  debriefing: DEBRIEFING_FILE.optional(),
 })
 
 /** Everything that belongs to a class, except its log, its messages and its labs. */

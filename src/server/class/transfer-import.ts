@@ -3,6 +3,7 @@ import { HalabError } from '../../lib/errors.ts'
 import type { ClassFile, ClassFilePerson } from '../../wire/class-api.ts'
 import { readCode } from '../../wire/join-link.ts'
 import type { ClassBook } from './book.ts'
+import { DEBRIEFING_FILE } from './debriefing/transfer.ts'
 import type { ClassRecord, Member } from './records.ts'
 import { isOver } from './state.ts'
 
@@ -32,7 +33,8 @@ export function importClass(book: ClassBook, file: ClassFile, nowMs: number): Cl
   const results = file.people
     .filter(({ selfReported }) => !selfReported)
     .map(({ id, progress, checked = progress.labs }) => ({ id, progress, checked }))
-  book.restore({ record, members, roster: file.roster, results })
+  const debriefing = DEBRIEFING_FILE.optional().parse(file.debriefing)
+  book.restore({ record, members, roster: file.roster, results, debriefing })
   return record
 }
 

@@ -38,11 +38,12 @@ export function classDataRoutes(app: FastifyInstance, context: ServerContext): v
     return preview
   })
 
-  app.get('/api/class/export', ALLOW.instructor, (request, reply) => {
+  app.get('/api/class/export', ALLOW.instructor, async (request, reply) => {
     const record = classOf(context, request)
     if (check(FORMAT, request.query, 'query').format === 'csv')
       return download(reply, 'results.csv', 'text/csv').send(resultsCsv(classSources, record))
-    const file = classFile(classSources, record, new Date())
+    const debriefing = await context.debriefing.exported(record.id)
+    const file = { ...classFile(classSources, record, new Date()), debriefing }
     return download(reply, 'class.json', 'application/json').send(
       `${JSON.stringify(file, null, 2)}\n`,
     )
@@ -73,7 +74,7 @@ export function classDataRoutes(app: FastifyInstance, context: ServerContext): v
 }
 
 /** A file that the browser saves, with today's date in its name. */
-function download(reply: FastifyReply, name: string, type: string): FastifyReply {
+export function download(reply: FastifyReply, name: string, type: string): FastifyReply {
   const today = new Date().toISOString().slice(0, 10)
   return reply
     .header('content-disposition', `attachment; filename="halab-${today}-${name}"`)

@@ -247,4 +247,24 @@ export const MIGRATIONS: readonly string[] = [
   UPDATE classes SET forget_at = forget_at_6;
   ALTER TABLE classes DROP COLUMN forget_at_6;
   `,
+  `
+  CREATE TABLE run_digests (
+    run TEXT NOT NULL,
+    started_at TEXT NOT NULL,
+    person TEXT NOT NULL,
+    lab TEXT NOT NULL,
+    is_offered INTEGER NOT NULL,
+    is_final INTEGER NOT NULL,
+    digest TEXT NOT NULL,
+    PRIMARY KEY (run, started_at)
+  ) STRICT;
+  CREATE INDEX run_digests_by_person ON run_digests (person, lab);
+  CREATE TABLE predictions (
+    person TEXT NOT NULL,
+    lesson TEXT NOT NULL,
+    prediction TEXT NOT NULL,
+    option INTEGER NOT NULL,
+    PRIMARY KEY (person, lesson, prediction)
+  ) STRICT;
+  `,
 ]

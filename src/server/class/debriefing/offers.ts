@@ -1,0 +1,43 @@
+/** A learner offers a run for the debriefing, or takes the offer back. Only offered runs are shown as timelines. */
+import { HalabError } from '../../../lib/errors.ts'
+import type { OfferRequest, OwnRun } from '../../../wire/debriefing-api.ts'
+import type { Member } from '../records.ts'
+import { measuresOf } from './measures.ts'
+import type { DebriefingSources } from './sources.ts'
+
+type Learner = Pick<Member, 'id' | 'classId'>
+
+/** The learner's runs of this lab that have a timeline, oldest first. */
+export async function ownRuns(
+  { runs, ownersFor, isWithheld }: DebriefingSources,
+  learner: Learner,
+  lab: string,
+): Promise<OwnRun[]> {
+  const measures = measuresOf(lab).filter(({ lanes }) => lanes.length > 0)
+  if (measures.length === 0 || isWithheld(learner.classId, lab)) return []
+  const owners = ownersFor(learner.id)
+  await runs.catchUp(owners, lab)
+  return runs.of(owners, lab).flatMap(({ name, startedAt, isOffered, digest }) => {
+    const times = digest.times.flatMap(({ measure, seconds }) =>
+      measures.filter(({ id }) => id === measure).map(({ task }) => ({ task, seconds })),
+    )
+    return times.length > 0 ? [{ run: name, startedAt, isOffered, times }] : []
+  })
+}
+
+/** Returns the learner's runs of the same lab. Throws `unknown-run`. */
+export function offerRun(
+  sources: DebriefingSources,
+  learner: Learner,
+  { run, startedAt, isOffered }: OfferRequest,
+): Promise<OwnRun[]> {
+  const { runs, ownersFor } = sources
+  const own = runs.of(ownersFor(learner.id))
+  const found = own.find((each) => each.name === run && each.startedAt === startedAt)
+  if (!found)
+    throw new HalabError('unknown-run', 'This run is not one of yours', {
+      hint: 'Reload the lesson to see your runs.',
+    })
+  runs.setOffer({ ...found, isOffered })
+  return ownRuns(sources, learner, found.lab)
+}
