@@ -8,6 +8,7 @@ export interface ClassRoutes {
   post<T>(path: string, body?: unknown): Promise<T>
   /** Everything that belongs to the class, as a file; `csv` has only the results. */
   export(format: 'json' | 'csv'): Promise<Buffer>
+  download(path: string, query: Readonly<Record<string, string>>): Promise<Buffer>
 }
 
 /**
@@ -30,5 +31,6 @@ export async function connectClass(id?: string): Promise<ClassRoutes> {
     state: () => server.get<ClassState>(at('')).catch(explain),
     post: <T>(path: string, body?: unknown) => server.post<T>(at(path), body).catch(explain),
     export: (format) => server.download(at('/export', { format })).catch(explain),
+    download: (path, query) => server.download(at(path, query)).catch(explain),
   }
 }

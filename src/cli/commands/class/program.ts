@@ -193,6 +193,12 @@ function addFiles(add: AddCommand, io: Io, end: End): void {
       const { column: columns, ...others } = options
       end(await roster({ file, columns, ...others }, io))
     })
+  forClass(add)('tasks [lab]', 'show the time, attempts and hints of each learner in each task')
+    .option('--csv <file>', 'write them to this file, for a spreadsheet')
+    .action(async (lab: string | undefined, options: ForClass & { csv?: string }) => {
+      const { showTasks } = await import('./tasks.ts')
+      end(await showTasks({ lab, ...options }, io))
+    })
   forClass(add)('export [file]', 'write the class with all people and results to a file')
     .option('--csv', 'write only the results, for a spreadsheet')
     .action(async (file: string | undefined, options: ForClass & { csv?: true }) => {

@@ -1,0 +1,23 @@
+/** The table of learners by tasks in words, as the class page and `halab class tasks` show it. */
+import { counted } from '../lib/words.ts'
+import type { LearnerRow, TaskCell } from './debriefing-api.ts'
+
+/** `passed in 3:05`, with minutes and seconds; `not passed`; `not tried`. */
+export function statusWords({ status, seconds }: TaskCell): string {
+  if (seconds === null) return status === 'tried' ? 'not passed' : 'not tried'
+  return `passed in ${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`
+}
+
+/** `2 attempts, 1 hint`. What is zero is left out. */
+export function effortWords({ attempts, hints }: TaskCell): string {
+  return [attempts > 0 && counted(attempts, 'attempt'), hints > 0 && counted(hints, 'hint')]
+    .filter(Boolean)
+    .join(', ')
+}
+
+export const pointsWords = ({ points }: LearnerRow): string =>
+  points ? `${points.score} of ${points.max}` : '–'
+
+/** What a reader of the points has to know. */
+export const remarkWords = ({ selfReported, solutionOpened }: LearnerRow): string =>
+  [selfReported && 'self-reported', solutionOpened && 'solution opened'].filter(Boolean).join(', ')
