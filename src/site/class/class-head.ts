@@ -5,6 +5,7 @@ import { button, el, setText } from '../elements/dom.ts'
 import { timeLeft } from '../seat/time-left.ts'
 import { openLessonDialog, openMessageDialog } from './announce-dialogs.ts'
 import { openClassMenu } from './class-menu.ts'
+import { debriefingLinks } from './debriefing/index.ts'
 import type { Desk } from './desk.ts'
 import { EXTRA_MINUTES } from './seat-menu.ts'
 import { lessonTitle } from './seats.ts'
@@ -41,6 +42,7 @@ export function classHead(desk: Desk): ClassHead {
     { class: 'class-actions', role: 'group', 'aria-label': 'For everyone' },
     ...(leads ? [more, lead, message, lock] : []),
     projector,
+    ...debriefingLinks(desk),
     ...(leads ? [menu] : []),
     ...(desk.person.role === 'owner' ? [another] : []),
   )

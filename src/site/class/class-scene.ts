@@ -7,6 +7,7 @@ import { errorBlock } from '../elements/error-block.ts'
 import { post } from '../lab-state/api.ts'
 import type { CourseOutline } from '../progress/outline.ts'
 import { classView } from './class-view.ts'
+import { debriefingView } from './debriefing/index.ts'
 import type { Desk } from './desk.ts'
 import { followClass } from './follow-class.ts'
 import { projector } from './projector.ts'
@@ -75,7 +76,8 @@ export function classScene(options: SceneOptions, signal: AbortSignal): HTMLElem
     const isProjector = location.hash === '#projector'
     document.documentElement.dataset.class = isProjector ? 'projector' : 'view'
     if (isProjector) keepScreenOn(drawing.signal)
-    const view = isProjector ? projector(course) : classView(desk)
+    const view =
+      debriefingView(desk, drawing.signal) ?? (isProjector ? projector(course) : classView(desk))
     draw = (next) => view.show(next)
     stage.replaceChildren(view.element)
     draw(desk.state())

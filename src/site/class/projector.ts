@@ -42,6 +42,7 @@ export function projector(course: CourseOutline): Projector {
         'p',
         { class: 'projector-actions' },
         button('Full screen', 'btn', () => void document.documentElement.requestFullscreen()),
+        button('Debriefing', 'btn', () => (location.hash = 'debriefing')),
         button('Class view', 'btn', () => (location.hash = '')),
       ),
       el('div', { class: 'projector-join' }, picture, join, closed),

@@ -10,6 +10,7 @@ import { button, el, setAttributes, setText } from '../elements/dom.ts'
 import { errorBlock } from '../elements/error-block.ts'
 import { followState } from '../lab-state/follow-state.ts'
 import { askForHelp } from './ask-for-help.ts'
+import { joinDebriefing } from './debriefing/index.ts'
 import { notices } from './notices.ts'
 import { timeLeft } from './time-left.ts'
 
@@ -31,6 +32,7 @@ class ClassSeat extends HTMLElement {
     const { signal } = this.#abort
     this.append(this.#time, this.#help.element, this.#notices.element, this.#error)
     void followState<SeatState>('/ws/seat', { state: (state) => this.#show(state) }, signal)
+    joinDebriefing(signal)
     const clock = setInterval(() => this.#tick(), CLOCK_MS)
     signal.addEventListener('abort', () => clearInterval(clock))
   }
