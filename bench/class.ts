@@ -1,8 +1,8 @@
 /**
  * Measures what a class costs its server: 60 simulated learners, each with a lab that sends new results every second and
- * a terminal in use. Three pages show the class: the instructor's, a helper's and the projector's. A second server
- * without a class shows what an empty one costs at the same time. Budgets: 10 % of a core, and a second from a verdict
- * to the class view.
+ * a terminal in use. Three pages show the class: the instructor's, a helper's and the projector's, which opens the
+ * debriefing when the measurement begins. A second server without a class shows what an empty one costs at the same time.
+ * Budgets: 10 % of a core, and a second from a verdict to the class view.
  *
  *   npm run bench -- class [--seats 60 --seconds 30 --profile FOLDER]     profile: writes a CPU profile of the server
  *   npm run bench -- class --labs 10       real labs instead, started in advance; see `class-labs.ts`
@@ -18,6 +18,7 @@ import { fillClass, joinAsHelper, logIn } from '../src/server/testing/visitor.ts
 import { printTable } from './print-table.ts'
 import { cpuSeconds } from './process-tree.ts'
 import { quantile } from './quantile.ts'
+import { showDebriefing, startArchives } from './class-debriefing.ts'
 import { measureLabs } from './class-labs.ts'
 import { openPages, startVerdicts, watchClass } from './class-seats.ts'
 
@@ -50,6 +51,8 @@ async function measureSeats(seats: number, seconds: number): Promise<void> {
       ),
     )
     for (const lab of labs) stack.use(lab)
+    // A server finds the archives of runs through this variable.
+    process.env['HALAB_STATE'] = join(folder, name, 'state')
     const server = await startServerProcess(join(folder, name), 0, nodeOptions)
     stack.defer(() => server.stop())
     return { server, labs }
@@ -62,6 +65,7 @@ async function measureSeats(seats: number, seconds: number): Promise<void> {
   const owner = await logIn(server.origin, server.token)
   const learners = await fillClass(owner, seats)
   for (const learner of learners) stack.use(await openPages(learner))
+  stack.use(await startArchives(join(folder, 'class', 'state'), learners))
   const verdicts = await startVerdicts(labs)
   stack.use(verdicts)
   // The instructor's page and the projector belong to the same person.
@@ -72,7 +76,7 @@ async function measureSeats(seats: number, seconds: number): Promise<void> {
   verdicts.forget()
   const cpu = () => Promise.all([server, empty].map(({ pid }) => cpuSeconds([pid])))
   const [began, before] = [performance.now(), await cpu()]
-  await delay(seconds * 1000)
+  const debriefingMs = await showDebriefing(owner, seats, seconds * 1000)
   const [after, took] = [await cpu(), (performance.now() - began) / 1000]
   const percent = (n: number) =>
     `${((100 * ((after[n] ?? 0) - (before[n] ?? 0))) / took).toFixed(1)} %`
@@ -87,6 +91,8 @@ async function measureSeats(seats: number, seconds: number): Promise<void> {
       'to the class view (p50)',
       '(p95)',
       'lost',
+      'debriefing (first)',
+      '(p50)',
     ],
     [
       String(seats),
@@ -96,6 +102,9 @@ async function measureSeats(seats: number, seconds: number): Promise<void> {
       ms(0.5),
       ms(0.95),
       String(missing),
+      ...[debriefingMs[0] ?? 0, quantile(debriefingMs, 0.5)].map(
+        (each) => `${Math.round(each)} ms`,
+      ),
     ],
   )
 }
