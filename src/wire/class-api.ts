@@ -394,6 +394,8 @@ export interface ClassFile {
   } & DaysChange
   readonly people: readonly ClassFilePerson[]
   readonly roster: readonly RosterPerson[]
+  /** From version 3 on: the learners' predictions, and digests of their runs. Only the server reads them. */
+  readonly debriefing?: unknown
 }
 export interface ClassFilePerson {
   readonly id: string

@@ -16,6 +16,8 @@ import { createClassBook } from './book.ts'
 import { classesFor } from './choose.ts'
 import { createClassroom } from './classroom.ts'
 import { createConsents } from './consents.ts'
+import { createDebriefing } from './debriefing/index.ts'
+import { nothingWithheld } from './debriefing/withheld.ts'
 import { createFeeds } from './feeds.ts'
 import { createForgetting } from './forget.ts'
 import { createLabTexts } from './hints.ts'
@@ -115,6 +117,12 @@ export function createClassParts(options: ClassOptions): ClassParts {
       warn,
       labs: classLabs,
       now: Date.now,
+    }),
+    debriefing: createDebriefing({
+      ...options,
+      classes,
+      isWithheld: nothingWithheld,
+      ownersFor: (person) => [person],
     }),
     ownMachines: createOwnMachines(classes),
     endWatch: (learner, watcher) => sockets.endWatch(watcher, learner),

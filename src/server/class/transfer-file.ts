@@ -6,6 +6,7 @@ import { firstMistake, ID, LESSON } from '../input.ts'
 import { progressFile, PROGRESS_FILE } from '../store/progress-file.ts'
 import { showCode } from './codes.ts'
 import { DAYS_FIELDS } from './days/input.ts'
+import { DEBRIEFING_FILE } from './debriefing/transfer.ts'
 import { cleanName } from './joining.ts'
 import { CLASS_LIMITS } from './limits.ts'
 import type { ClassRecord } from './records.ts'
@@ -84,6 +85,7 @@ const FILE: z.ZodType<ClassFile> = z.strictObject({
     }
   }),
   roster: z.array(listed).max(CLASS_LIMITS.rosterPeople),
+  debriefing: DEBRIEFING_FILE.optional(),
 })
 
 /** Everything that belongs to a class, except its log, its messages and its labs. */

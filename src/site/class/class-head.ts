@@ -5,6 +5,7 @@ import { openLessonDialog, openMessageDialog } from './announce-dialogs.ts'
 import { openClassMenu } from './class-menu.ts'
 import { timeButton } from './days/time-button.ts'
 import { classTimeWords } from './days/time-words.ts'
+import { debriefingLinks } from './debriefing/index.ts'
 import type { Desk } from './desk.ts'
 import { lessonTitle } from './seats.ts'
 
@@ -40,6 +41,7 @@ export function classHead(desk: Desk, forPresenter: readonly HTMLElement[]): Cla
     ...forPresenter,
     ...(leads ? [more.element, lead, message, lock] : []),
     projector,
+    ...debriefingLinks(desk),
     ...(leads ? [menu] : []),
     ...(desk.person.role === 'owner' ? [another] : []),
   )

@@ -11,6 +11,7 @@ import { errorBlock } from '../elements/error-block.ts'
 import { followState } from '../lab-state/follow-state.ts'
 import { askForHelp } from './ask-for-help.ts'
 import { countdown } from './countdown.ts'
+import { joinDebriefing } from './debriefing/index.ts'
 import { notices } from './notices.ts'
 import { timeLeft } from './time-left.ts'
 
@@ -34,6 +35,7 @@ class ClassSeat extends HTMLElement {
     const { signal } = this.#abort
     this.append(this.#who, this.#timer.element, this.#time, this.#help.element, this.#notices.element, this.#error)
     void followState<SeatState>('/ws/seat', { state: (state) => this.#show(state) }, signal)
+    joinDebriefing(signal)
     const clock = setInterval(() => this.#tick(), CLOCK_MS)
     signal.addEventListener('abort', () => clearInterval(clock))
   }
