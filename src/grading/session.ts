@@ -24,6 +24,8 @@ export interface GradingSessionOptions {
   readonly kept?: KeptScore | undefined
   /** Replaces `grade`, to write the gradings to a tape or to read them from one. */
   readonly grade?: typeof grade
+  /** If it returns true, a new answer replaces one that has passed. Otherwise a learner could try every choice. */
+  readonly countsLastAnswer?: () => boolean
   /** Writes to the evidence log; the line must be in `context.history` when this returns. */
   record(observation: AnswerObservation | VerdictObservation): void
 }
@@ -244,9 +246,14 @@ export function createGradingSession(options: GradingSessionOptions): GradingSes
       enterEpoch()
       // Check this before the answer is recorded, because an automatic check may grade the answer immediately after
       // that.
-      const isLater = hasPassed(id)
+      const replaces = options.countsLastAnswer?.() ?? false
+      const isLater = hasPassed(id) && !replaces
       record({ kind: 'answer', task: id, value: value.trim() })
       return inTurn(async () => {
+        if (replaces) {
+          state.score = initialTaskScore()
+          memory.modes.delete(id)
+        }
         await gradeNow([id])
         if (isLater) return { ...resultOf(task), ...afterPass(state.latest) }
         if (!state.latest.unread) countAttempt(id)

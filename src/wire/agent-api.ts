@@ -14,6 +14,7 @@
  *   POST /v1/pause     {by?: 'class'}  {name, state}; `by` is set if the learner's class is over
  *   POST /v1/resume · /v1/reset · /v1/end                 {name, state}
  *   POST /v1/claim                     RunSummary; gives a lab of a pool to the caller, and resumes it
+ *   POST /v1/exam      {endsAt}        RunSummary; from now on, only the client `relay` gets verdicts
  *   POST /v1/cut                       {name, state}; cuts the agent off from the lab until a reset (author gate)
  *   POST /v1/tape/mark                 {bytes}; writes a mark to the tape, and returns its length (author gate)
  *   POST /v1/notes     {topic, text}   Evidence; adds a note to the timeline

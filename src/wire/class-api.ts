@@ -50,6 +50,7 @@
  */
 import type { ErrorBody } from '../lib/errors.ts'
 import type { FaultName, FaultOptions } from './faults.ts'
+import type { Ledger } from './homework-api.ts'
 import type { SendingSummary } from './outbox-api.ts'
 import type { PersonSummary, Role } from './person.ts'
 import type { ProgressFile } from './server-api.ts'
@@ -100,6 +101,8 @@ export interface SeatState extends ClassTime {
   /** The place in the queue for help, from 1 on; null without a flag. */
   readonly place: number | null
   readonly watchers: readonly Watcher[]
+  /** How many assignments the class has. Absent if it has none. */
+  readonly assignments?: number
 }
 
 export interface ClassMessage {
@@ -330,7 +333,7 @@ export interface RosterPreview {
 /** A class with everything that belongs to it, to move it to another machine. */
 export interface ClassFile {
   readonly format: 'halab-class'
-  readonly version: 1 | 2
+  readonly version: 1 | 2 | 3
   readonly exportedAt: string
   readonly class: {
     readonly id: string
@@ -346,6 +349,7 @@ export interface ClassFile {
   }
   readonly people: readonly ClassFilePerson[]
   readonly roster: readonly RosterPerson[]
+  readonly assignments?: readonly Ledger[]
 }
 export interface ClassFilePerson {
   readonly id: string

@@ -320,6 +320,8 @@ export interface CommandObservation {
 }
 /** Topic of the note that a lab has lost its Pod. The line after it begins a reset that keeps the points. */
 export const LOST_TOPIC = 'pod-lost'
+/** Topic of the note that the lab is under an exam from here on. */
+export const EXAM_TOPIC = 'exam'
 /**
  * Topic of the notes of a lab that begins without a cluster. `values.exists` says whether a cluster has appeared, or
  * whether there is none.

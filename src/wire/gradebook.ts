@@ -78,4 +78,6 @@ export interface GradebookResult {
   readonly at: string
   /** True if the result comes from the learner's own machine, where it cannot be checked. */
   readonly selfReported: boolean
+  /** What the learner reads beside the score. Canvas cannot import it. */
+  readonly feedback?: string
 }

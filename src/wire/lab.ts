@@ -86,6 +86,8 @@ export interface RunSummary {
   readonly notice?: ErrorBody
   /** Set while the lab hides its map and its evidence from the learner: the sentence to show instead. */
   readonly covered?: string
+  /** Set if the lab is an attempt at an exam. Clients then get no verdicts, and 0 as the seed. */
+  readonly exam?: { readonly endsAt: string | null }
   /** Set if a command runs scripts in the lab, as `halab grade` does. Its score is not part of anybody's progress. */
   readonly unattended?: true
   /** Set if a server started the lab in advance. It has no user until it is claimed. */

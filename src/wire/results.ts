@@ -27,6 +27,8 @@ export interface TaskResult {
   readonly at: string
   /** Numbers of the evidence lines on which the verdict is based. */
   readonly evidence: readonly number[]
+  /** Set in an exam. The other fields then say nothing about the verdict. */
+  readonly withheld?: true
   /** The verdict on an answer that was given after the task had passed. The task stays passed in any case. */
   readonly later?: { readonly status: TaskStatus; readonly code: string }
 }

@@ -2,7 +2,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { LOST_TOPIC, type Observation } from '../../wire/evidence.ts'
+import { EXAM_TOPIC, LOST_TOPIC, type Observation } from '../../wire/evidence.ts'
 import { readEarlierPod } from './earlier-pod.ts'
 
 const verdict = (task: string, status: 'pass' | 'fail', points?: number): Observation => ({
@@ -35,4 +35,15 @@ test('points that the learner had lost before do not come back', async () => {
   expect(await pointsAfter(verdict('a', 'pass'), verdict('a', 'fail'), ...LOSS)).toEqual([0, 0])
   const later = verdict('b', 'pass')
   expect(await pointsAfter(verdict('a', 'pass'), RESET, later, ...LOSS)).toEqual([0, 3])
+})
+
+test('an exam stays an exam, and keeps the points that its evidence does not have yet', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'hl-earlier-'))
+  onTestFinished(() => rm(folder, { recursive: true }))
+  const begins = { n: 1, kind: 'note', topic: EXAM_TOPIC, text: '' }
+  const tasks = [{ id: 'a', status: 'pass', code: 'ok', message: '', points: 3 }]
+  await writeFile(join(folder, 'evidence.jsonl'), `${JSON.stringify(begins)}\n`)
+  await writeFile(join(folder, 'results.json'), JSON.stringify({ tasks }))
+  const { isExam, score } = await readEarlierPod(folder, tasks)
+  expect([isExam, score.tasks.get('a')?.points]).toEqual([true, 3])
 })

@@ -4,7 +4,12 @@ import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import type { KeptScore, KeptTask } from '../../grading/kept-score.ts'
-import { type Evidence, LOST_TOPIC, type VerdictObservation } from '../../wire/evidence.ts'
+import {
+  type Evidence,
+  EXAM_TOPIC,
+  LOST_TOPIC,
+  type VerdictObservation,
+} from '../../wire/evidence.ts'
 import type { TaskSummary } from '../../wire/lab.ts'
 import type { Results } from '../../wire/results.ts'
 import type { LogEnd } from './evidence-log.ts'
@@ -12,11 +17,12 @@ import type { LogEnd } from './evidence-log.ts'
 export interface EarlierPod {
   readonly log: LogEnd
   readonly score: KeptScore
+  readonly isExam: boolean
 }
 
 /**
  * The verdicts come from the evidence, because `results.json` may be a second older. Only the counts of attempts and
- * hints come from there.
+ * hints come from there, and the verdicts of an exam, which reach the evidence only at its end.
  */
 export async function readEarlierPod(
   archive: string,
@@ -24,12 +30,14 @@ export async function readEarlierPod(
 ): Promise<EarlierPod> {
   const verdicts = new Map<string, VerdictObservation & { readonly n: number }>()
   let last: Evidence | undefined
+  let isExam = false
   const input = createReadStream(join(archive, 'evidence.jsonl'))
   for await (const text of createInterface({ input })) {
     const line = JSON.parse(text) as Evidence
     const isAfterLoss = last?.kind === 'note' && last.topic === LOST_TOPIC
     if (line.kind === 'lab' && line.state === 'resetting' && !isAfterLoss) verdicts.clear()
     if (line.kind === 'verdict') verdicts.set(line.task, line)
+    isExam ||= line.kind === 'note' && line.topic === EXAM_TOPIC
     last = line
   }
   const results = await readFile(join(archive, 'results.json'), 'utf8').then(
@@ -37,8 +45,10 @@ export async function readEarlierPod(
     () => undefined,
   )
   const keptOf = (id: string, max: number): KeptTask => {
-    const { attempts = 0, hints = 0 } = results?.tasks.find((task) => task.id === id) ?? {}
-    const { status = 'fail', code = '', message = '', points, n } = verdicts.get(id) ?? {}
+    const result = results?.tasks.find((task) => task.id === id)
+    const { attempts = 0, hints = 0 } = result ?? {}
+    const verdict = isExam ? { ...result, n: undefined } : verdicts.get(id)
+    const { status = 'fail', code = '', message = '', points, n } = verdict ?? {}
     return {
       verdict: { status, code, message, evidence: n === undefined ? [] : [n] },
       points: points ?? (status === 'pass' ? max : 0),
@@ -48,6 +58,7 @@ export async function readEarlierPod(
   }
   const { n = 0, epoch = 0 } = last ?? {}
   return {
+    isExam,
     log: { n, epoch },
     score: {
       epoch: epoch + 1,

@@ -1,13 +1,14 @@
 /** What the agent's API can do with its lab. `open-lab.ts` opens the lab, and `running-lab.ts` implements it. */
 import type { RunFile } from '../engines/runs.ts'
 import type { Node } from '../engines/types.ts'
-import type { GradingSession, LabSpec } from '../../grading/index.ts'
+import type { GradingSession, History, LabSpec } from '../../grading/index.ts'
 import type { TapeRecorder } from '../../grading/tape/record.ts'
 import type { AgentEvent, FaultReceipt, FaultRequest } from '../../wire/agent-api.ts'
 import type { RunSummary } from '../../wire/lab.ts'
 import type { MapState } from '../../wire/state.ts'
 import type { BootedCluster } from './boot/boot.ts'
 import type { EvidenceLog } from './evidence-log.ts'
+import type { Exam } from './exam.ts'
 import type { PauseReason } from './pause-resume.ts'
 import type { Presence } from './presence.ts'
 import type { PrewarmedState } from './prewarmed.ts'
@@ -17,6 +18,8 @@ export interface Lab {
   readonly run: RunFile
   readonly spec: LabSpec
   readonly log: EvidenceLog
+  readonly history: History
+  readonly exam: Exam
   readonly terminals: Terminals
   readonly grading: GradingSession
   /** Only a run that was started with `tape` has one. */

@@ -45,8 +45,11 @@ export async function openLab(run: RunFile & { lab: string }, files: FilesMaker)
     ...(lab.tape ? { context: lab.tape.context, grade: lab.tape.grade } : { context }),
     run: { name: run.name, engine: run.engine },
     kept: earlier?.score,
-    record: (observation) => void log.append(observation),
+    record: lab.exam.record,
+    countsLastAnswer: () => lab.exam.summary !== undefined,
   })
+  // The server sets the end again.
+  if (earlier?.isExam) lab.exam.set(null)
   lab.begin(files)
   return lab
 }

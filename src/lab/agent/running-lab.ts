@@ -20,6 +20,7 @@ import type { LabClock } from './clock.ts'
 import { nothingToStart } from './director.ts'
 import { Epoch } from './epoch.ts'
 import type { EvidenceLog } from './evidence-log.ts'
+import { createExam, type Exam } from './exam.ts'
 import { refusePlugInVain } from './faults.ts'
 import { type Idleness, isBusy, isIdle } from './idle.ts'
 import { createLabEvents, type LabEvents } from './lab-events.ts'
@@ -50,6 +51,7 @@ export class RunningLab implements Lab {
   readonly spec: LabSpec
   readonly log: EvidenceLog
   readonly history: History
+  readonly exam: Exam
   readonly query: LiveQuery
   readonly terminals: Terminals
   readonly presence = createPresence(undefined, () => void this.#pace.wake())
@@ -93,6 +95,14 @@ export class RunningLab implements Lab {
     })
     this.query = liveQuery({ booted: () => this.booted, log, isCut: () => this.#epoch.isCut })
     this.#events = createLabEvents(nodes)
+    this.exam = createExam(
+      (observation) => void log.append(observation),
+      () => {
+        this.#status.tell()
+        // A server that finds the score in the archive must know that it is from an exam.
+        this.#archive.keepRun(this.summary())
+      },
+    )
     this.#status = createStatus({
       run,
       nodes,
@@ -102,6 +112,8 @@ export class RunningLab implements Lab {
         unwritten: this.#unwritten.now,
         ...(this.#notice.now && { notice: this.#notice.now }),
         ...(this.#epoch.direction?.covered && { covered: this.#epoch.direction.covered }),
+        ...(this.exam.covered && { covered: this.exam.covered }),
+        ...(this.exam.summary && { exam: this.exam.summary }),
         ...(this.#pauser.paused && { paused: this.#pauser.paused }),
         ...(this.pool && { pool: this.pool.summary }),
       }),
@@ -258,6 +270,7 @@ export class RunningLab implements Lab {
     if (this.#over.signal.aborted) return
     this.#over.abort()
     this.#tellLastResults()
+    this.exam.writeVerdicts()
     this.#status.to('ended')
     await this.#epoch[Symbol.asyncDispose]()
     this.log[Symbol.dispose]()
@@ -279,12 +292,16 @@ export class RunningLab implements Lab {
   #see(line: Evidence): void {
     this.history.append(line)
     this.tape?.see(line)
+    this.exam.see(line)
     this.#events.apply(line)
+    // Pages show the answer at once. If it came with the next change of a verdict, its time would say something.
+    if (line.kind === 'answer' && this.exam.summary)
+      this.#events.publish({ type: 'results', results: this.grading.results() })
     this.#pace.see(line)
   }
 
   async #grade(): Promise<void> {
-    if (this.#status.state !== 'ready') return
+    if (this.#status.state !== 'ready' || this.exam.isOver) return
     this.#tell(await this.grading.evaluate())
   }
 

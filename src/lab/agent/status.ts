@@ -12,7 +12,7 @@ export interface StatusParts {
   readonly clock: LabClock
   record(observation: Observation): void
   /** Fields of the lab's summary that other parts of the agent provide. */
-  more(): Pick<RunSummary, 'covered' | 'notice' | 'paused' | 'pool' | 'unwritten'>
+  more(): Pick<RunSummary, 'covered' | 'exam' | 'notice' | 'paused' | 'pool' | 'unwritten'>
   /** Memory that the lab's nodes use, in bytes; undefined while there are none. */
   measure(): Promise<number> | undefined
   /** Whether the lab is at rest, so that its memory hardly changes. */

@@ -11,7 +11,7 @@ export async function hint(agent: AgentClient, task: string, io: Io): Promise<nu
   return EXIT.done
 }
 
-/** Answers a question task. Returns 1 if the answer is wrong, and 3 if it could not be graded. */
+/** Answers a question task. Returns 1 if the answer is wrong, and 3 if it could not be graded. In an exam, it returns 0. */
 export async function answer(
   agent: AgentClient,
   task: string,
@@ -22,7 +22,8 @@ export async function answer(
   const result = await agent.post<TaskResult>(path, { value })
   const { later = result } = result
   if (io.json) printJson(io, result)
-  else print(io, `${mark(later, io)} ${result.message}`)
+  else print(io, result.withheld ? result.message : `${mark(later, io)} ${result.message}`)
+  if (result.withheld) return EXIT.done
   return { pass: EXIT.done, fail: EXIT.no, error: EXIT.failed }[later.status]
 }
 

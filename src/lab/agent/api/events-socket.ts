@@ -3,6 +3,7 @@ import type { WebSocket } from 'ws'
 import type { AgentEvent } from '../../../wire/agent-api.ts'
 import type { ClientName } from '../../../wire/agent-client.ts'
 import type { Lab } from '../lab.ts'
+import { viewOf } from './view.ts'
 
 /**
  * How many bytes may wait for a slow page. Above this limit, events are not sent to the page. Nothing is lost by that,
@@ -11,12 +12,22 @@ import type { Lab } from '../lab.ts'
 const MAX_LAG_BYTES = 1 << 20
 
 export function serveEvents(lab: Lab, socket: WebSocket, client: ClientName): void {
+  const view = viewOf(lab, client)
+  const sent = new Map<AgentEvent['type'], string>()
+  /** In an exam, an event without news would show that something has changed which the client may not see. */
+  const isRepeated = (event: AgentEvent): boolean => {
+    const text = JSON.stringify(event.type === 'run' ? { ...event.run, memoryBytes: null } : event)
+    const before = sent.get(event.type)
+    sent.set(event.type, text)
+    return text === before
+  }
   const send = (event: AgentEvent) => {
     // The relay and the server keep only these two, and maps would be most of the traffic.
     if (client === 'relay' && event.type !== 'run' && event.type !== 'results') return
     if (socket.readyState !== socket.OPEN) return
     if (socket.bufferedAmount > MAX_LAG_BYTES && event.type !== 'run') return
-    socket.send(JSON.stringify(event))
+    const shown = view.event(event)
+    if (shown && !(view.isInExam && isRepeated(shown))) socket.send(JSON.stringify(shown))
   }
   const stop = lab.onEvent(send)
   socket.once('close', stop)

@@ -4,6 +4,7 @@ import { HalabError } from '../../../lib/errors.ts'
 import { ANSWER_CHARS, ANSWER_TOO_LONG } from '../../../wire/answers.ts'
 import { FAULTS } from '../../../wire/faults.ts'
 import type { Lab } from '../lab.ts'
+import type { View } from './view.ts'
 
 /**
  * Where a request comes from. `host`: from the CLI or the server, through the run's socket. `learner`: from the `lab`
@@ -14,6 +15,7 @@ export type Caller = 'host' | 'learner'
 export interface Call {
   readonly lab: Lab
   readonly caller: Caller
+  readonly view: View
   readonly params: readonly string[]
   readonly body: unknown
 }
@@ -34,6 +36,7 @@ const checkBody = z.strictObject({ tasks: z.array(z.string()).optional() })
 const answerBody = z.strictObject({ value: z.string().max(ANSWER_CHARS, ANSWER_TOO_LONG) })
 const startBody = z.strictObject({ words: z.array(z.string().max(100)).max(10) })
 const pauseBody = z.strictObject({ by: z.literal('class').optional() })
+const examBody = z.strictObject({ endsAt: z.iso.datetime() })
 const noteBody = z.strictObject({ topic: z.string().max(40), text: z.string().max(400) })
 const terminalBody = z.strictObject({ node: z.string() })
 const faultBody = z.strictObject({
@@ -46,23 +49,34 @@ const faultBody = z.strictObject({
 })
 
 export const routes: readonly Route[] = [
-  route('GET', '/v1/run', BOTH, ({ lab }) => lab.summary()),
-  route('GET', '/v1/results', BOTH, ({ lab }) => lab.grading.results()),
+  route('GET', '/v1/run', BOTH, ({ lab, view }) => view.run(lab.summary())),
+  route('GET', '/v1/results', BOTH, ({ lab, view }) => view.results(lab.grading.results())),
   route('GET', '/v1/at-rest', HOST, ({ lab }) => lab.isAtRest),
-  route('GET', '/v1/map', BOTH, ({ lab }) => lab.map()),
-  route('POST', '/v1/check', BOTH, async ({ lab, body }) => {
+  route('GET', '/v1/map', BOTH, ({ lab, view }) => view.map(lab.map())),
+  route('POST', '/v1/check', BOTH, async ({ lab, view, body }) => {
     const { tasks } = parse(checkBody, body)
+    view.refuseInExam('its verdicts are not shown yet')
     await lab.awake()
+    requireTime(lab)
     return lab.grading.check(tasks)
   }),
-  route('POST', `/v1/tasks/${ID}/hint`, BOTH, ({ lab, params: [task = ''] }) =>
-    lab.grading.hint(task),
-  ),
-  route('POST', `/v1/tasks/${ID}/answer`, BOTH, async ({ lab, params: [task = ''], body }) => {
-    const { value } = parse(answerBody, body)
-    await lab.awake()
-    return lab.grading.answer(task, value)
+  route('POST', `/v1/tasks/${ID}/hint`, BOTH, ({ lab, view, params: [task = ''] }) => {
+    view.refuseInExam('it has no hints')
+    return lab.grading.hint(task)
   }),
+  route(
+    'POST',
+    `/v1/tasks/${ID}/answer`,
+    BOTH,
+    async ({ lab, view, params: [task = ''], body }) => {
+      const { value } = parse(answerBody, body)
+      await lab.awake()
+      requireTime(lab)
+      const result = await lab.grading.answer(task, value)
+      if (!view.isInExam) return result
+      return view.results(lab.grading.results()).tasks.find(({ id }) => id === task)
+    },
+  ),
   route('POST', '/v1/faults', BOTH, ({ lab, body, caller }) => {
     const request = parse(faultBody, body)
     return lab.fault({
@@ -78,8 +92,16 @@ export const routes: readonly Route[] = [
     return stateOf(lab)
   }),
   route('POST', '/v1/resume', HOST, async ({ lab }) => (await lab.resume(), stateOf(lab))),
-  route('POST', '/v1/claim', HOST, ({ lab }) => (lab.claim(), lab.summary())),
-  route('POST', '/v1/reset', BOTH, async ({ lab }) => (await lab.reset(), stateOf(lab))),
+  route('POST', '/v1/claim', HOST, ({ lab, view }) => (lab.claim(), view.run(lab.summary()))),
+  route('POST', '/v1/exam', HOST, ({ lab, view, body }) => {
+    lab.exam.set(parse(examBody, body).endsAt)
+    return view.run(lab.summary())
+  }),
+  route('POST', '/v1/reset', BOTH, async ({ lab, view }) => {
+    view.refuseInExam('it cannot be reset')
+    await lab.reset()
+    return stateOf(lab)
+  }),
   // Only `halab verify` uses these two routes, to test graders. The server does not forward them, and the `lab` command
   // on a node may not call them.
   route('POST', '/v1/cut', HOST, async ({ lab }) => (await lab.cutLinks(), stateOf(lab))),
@@ -108,6 +130,10 @@ function route(
   answer: Route['answer'],
 ): Route {
   return { method, path: new RegExp(`^${path}$`), callers, answer }
+}
+
+function requireTime({ exam }: Lab): void {
+  if (exam.isOver) throw new HalabError('exam-over', 'The time for this exam is over')
 }
 
 function stateOf(lab: Lab): { name: string; state: string } {

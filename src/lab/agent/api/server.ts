@@ -16,6 +16,7 @@ import { serveEvents } from './events-socket.ts'
 import { serveExec } from './exec-socket.ts'
 import { routes, type Caller } from './routes.ts'
 import { serveTerminal } from './terminal-socket.ts'
+import { viewOf } from './view.ts'
 
 export interface AgentApi extends AsyncDisposable {
   /** Aborts when a client has requested the end of the lab and has been answered. */
@@ -78,6 +79,7 @@ async function answer(
   const { noRoom } = lab.log
   if (noRoom && caller === 'learner' && request.method === 'POST') throw noRoom
   const client = clientOf(request, caller)
+  const view = viewOf(lab, client)
   if (url.searchParams.has('glance')) lab.presence.glance(client)
   // Do not count requests for `/v1/run` as activity, because every listing of the labs sends one to each lab.
   else if (url.pathname !== '/v1/run') lab.presence.touch(client)
@@ -90,7 +92,7 @@ async function answer(
       if (client === 'pool' && lab.pool) response.once('close', lab.pool.keepAlive())
     }
     const isWithheld = (line: Evidence): boolean =>
-      caller === 'learner' && (isHidden(line) || cover() !== undefined)
+      view.withholds(line) || (caller === 'learner' && (isHidden(line) || cover() !== undefined))
     await streamEvidence(lab.log, url.searchParams, response, isWithheld)
     return
   }
@@ -100,7 +102,7 @@ async function answer(
     if (!match) continue
     if (!callers.includes(caller))
       throw new HalabError('forbidden', 'this request is not allowed from inside the lab')
-    const value = await act({ lab, caller, params: match.slice(1), body })
+    const value = await act({ lab, caller, view, params: match.slice(1), body })
     response.setHeader('content-type', 'application/json')
     response.end(JSON.stringify(value))
     return

@@ -10,6 +10,7 @@ import { WebSocketServer } from 'ws'
 import type { AgentEvent } from '../../../../wire/agent-api.ts'
 import { firstLineOf } from '../../../../wire/evidence-query.ts'
 import type { Evidence } from '../../../../wire/evidence.ts'
+import { withoutSeed, withoutVerdicts } from '../../../../wire/exam.ts'
 import type { RunSummary } from '../../../../wire/lab.ts'
 import { LIMITS } from '../limits.ts'
 import type { ArchiveCopy } from './archive-copy.ts'
@@ -36,13 +37,21 @@ export function createStandIn(lab: StandInOptions): StandIn {
   const pages = new WebSocketServer({ noServer: true, maxPayload: LIMITS.messageBytes })
   const text = (event: AgentEvent) => JSON.stringify(event)
 
-  function valueFor(request: string): unknown {
-    const run = lab.summary()
+  /** Like the agent, this keeps the verdicts and the seed of an exam from all clients but the server itself. */
+  const isInExam = ({ headers }: IncomingMessage) =>
+    copy.run?.exam !== undefined && headers['x-halab-client'] !== 'relay'
+  const runFor = (client: IncomingMessage) =>
+    isInExam(client) ? withoutSeed(lab.summary()) : lab.summary()
+  const resultsFor = (client: IncomingMessage) =>
+    copy.results && isInExam(client) ? withoutVerdicts(copy.results) : copy.results
+
+  function valueFor(request: string, client: IncomingMessage): unknown {
+    const run = runFor(client)
     switch (request) {
       case 'GET /v1/run':
         return run
       case 'GET /v1/results':
-        return copy.results
+        return resultsFor(client)
       case 'GET /v1/terminals':
         return run.state === 'resetting' || run.state === 'failed' ? [] : undefined
       case 'POST /v1/reset':
@@ -72,9 +81,10 @@ export function createStandIn(lab: StandInOptions): StandIn {
   function answer(request: IncomingMessage, response: ServerResponse): void {
     const url = URL.parse(request.url ?? '/', 'http://agent')
     const asked = `${request.method} ${url?.pathname}`
+    if (isInExam(request)) url?.searchParams.set('kind', 'lab')
     if (url && asked === 'GET /v1/evidence')
       return void sendEvidence(url.searchParams, response).catch(() => response.destroy())
-    const value = valueFor(asked)
+    const value = valueFor(asked, request)
     response.writeHead(value === undefined ? 409 : 200, { 'content-type': 'application/json' })
     response.end(JSON.stringify(value ?? { error: refusal(lab.summary()) }))
   }
@@ -87,15 +97,16 @@ export function createStandIn(lab: StandInOptions): StandIn {
         client.send(JSON.stringify({ error: refusal(lab.summary()) }))
         return client.close()
       }
-      client.send(text({ type: 'run', run: lab.summary() }))
-      if (copy.results) client.send(text({ type: 'results', results: copy.results }))
+      const results = resultsFor(request)
+      client.send(text({ type: 'run', run: runFor(request) }))
+      if (results) client.send(text({ type: 'results', results }))
     })
   })
 
   return {
     take: (socket) => void server.emit('connection', socket),
     tell() {
-      const run = lab.summary()
+      const run = copy.run?.exam ? withoutSeed(lab.summary()) : lab.summary()
       for (const page of pages.clients) page.send(text({ type: 'run', run }))
       if (run.state === 'failed') for (const follower of followers) follower.destroy()
     },

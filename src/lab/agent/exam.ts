@@ -1,0 +1,64 @@
+/** The state of a lab under an exam. `api/view.ts` decides what clients then see. */
+import { type Evidence, EXAM_TOPIC, type Observation } from '../../wire/evidence.ts'
+import type { RunSummary } from '../../wire/lab.ts'
+
+const COVER = 'The map and the timeline are hidden in this exam. Find the cause with commands.'
+
+export interface Exam {
+  /** Undefined unless the lab is under an exam. */
+  readonly summary: RunSummary['exam']
+  /** Whether the time is over. The verdicts then stay as they are, even if no server is there to hand them in. */
+  readonly isOver: boolean
+  /**
+   * Set once the director has hidden the map. Directors show it again when an answer is right, which would be a verdict.
+   */
+  readonly covered: string | undefined
+  /** Begins the exam, or moves its end. An exam lasts until the lab ends. */
+  set(endsAt: string | null): void
+  see(line: Evidence): void
+  /**
+   * Writes a line of the grader. In an exam, verdicts are held back instead: the numbers of the other lines would show
+   * when a verdict has changed.
+   */
+  record(observation: Observation): void
+  /** Writes the last verdict on each task that was held back. */
+  writeVerdicts(): void
+}
+
+/** `onChange` is called when `summary` has changed. */
+export function createExam(append: (observation: Observation) => void, onChange: () => void): Exam {
+  const held = new Map<string, Observation>()
+  let summary: RunSummary['exam']
+  let isCovered = false
+  return {
+    get summary() {
+      return summary
+    },
+    get isOver() {
+      const endsAt = summary?.endsAt ?? null
+      return endsAt !== null && Date.parse(endsAt) <= Date.now()
+    },
+    get covered() {
+      return summary && isCovered ? COVER : undefined
+    },
+    set(endsAt) {
+      const isNew = summary === undefined
+      summary = { endsAt }
+      if (isNew) append({ kind: 'note', topic: EXAM_TOPIC, text: 'The exam begins' })
+      onChange()
+    },
+    see(line) {
+      if (line.kind !== 'director') return
+      if (line.event === 'cover') isCovered = true
+      if (line.event === 'uncover' && !summary) isCovered = false
+    },
+    record(observation) {
+      if (summary && observation.kind === 'verdict') held.set(observation.task, observation)
+      else append(observation)
+    },
+    writeVerdicts() {
+      for (const verdict of held.values()) append(verdict)
+      held.clear()
+    },
+  }
+}
