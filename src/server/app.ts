@@ -16,6 +16,7 @@ import { archiveRoutes } from './routes/archives.ts'
 import { classRoutes } from './routes/class.ts'
 import { classDataRoutes } from './routes/class-data.ts'
 import { classLabRoutes } from './routes/class-labs.ts'
+import { homeworkRoutes } from './routes/homework.ts'
 import { installationRoutes } from './routes/installation.ts'
 import { joinRoutes } from './routes/join.ts'
 import { labRoutes } from './routes/labs.ts'
@@ -138,6 +139,7 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
   classRoutes(app, context)
   classDataRoutes(app, context)
   classLabRoutes(app, context)
+  homeworkRoutes(app, context, dist)
   app.get(HEALTH_PATH, ALLOW.everyone, (_request, reply) => reply.type('text/plain').send('ok\n'))
   app.get('/metrics', ALLOW.owner, async (_request, reply) => {
     const { registry } = context.metrics

@@ -11,6 +11,7 @@ import type { LoginToken, SessionCookie, Sessions } from './sessions.ts'
 import type { Sockets } from './sockets.ts'
 import type { Pool } from './pool/index.ts'
 import type { ProgressBook } from './store/progress.ts'
+import type { Homework } from './class/homework/index.ts'
 import type { ClassParts } from './class/parts.ts'
 import type { LabOwners } from './people/lab-owners.ts'
 import type { Visitors } from './people/visitors.ts'
@@ -37,6 +38,7 @@ export interface ServerContext extends ClassParts {
   readonly ownSeat: OwnSeat | undefined
   readonly visitors: Visitors
   readonly lti: Lti
+  readonly homework: Homework
   readonly pool: Pool
   readonly sockets: Sockets
   readonly metrics: Metrics

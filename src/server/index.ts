@@ -29,6 +29,7 @@ import { ownPeers } from './peer.ts'
 import { createPool } from './pool/index.ts'
 import { firstLesson, wantedLabs } from './pool/plan.ts'
 import { localAddress, removeServerFile, writeServerFile } from './server-file.ts'
+import { createHomework } from './class/homework/index.ts'
 import { createClassParts } from './class/index.ts'
 import { withOwnMachines } from './class/own-machines.ts'
 import { createLabOwners } from './people/lab-owners.ts'
@@ -230,10 +231,24 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
   })
   // After all listeners of the outbox exist, because they must hear of the first score.
   const following = followLabs({ ...classParts, state, store, runs, labOwners, progressOf, warn })
+  const homework = createHomework({
+    ...classParts,
+    root,
+    store,
+    runs,
+    labOwners,
+    outbox,
+    progressOf,
+    now,
+    warn,
+  })
   const context: ServerContext = {
     ...classParts,
     ...labs,
-    visitors: createVisitors({ ownerKey, sessions, hasOwnSeat, ...classParts, ...labs }),
+    visitors: homework.exams.guard(
+      createVisitors({ ownerKey, sessions, hasOwnSeat, ...classParts, ...labs }),
+    ),
+    homework,
     ownSeat: options.ownSeat,
     root,
     addresses: addresses(port),
@@ -293,6 +308,7 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
         const gone = closeServers()
         await app.close()
         await gone
+        await homework[Symbol.asyncDispose]()
         await Promise.all([
           installed,
           outbox[Symbol.asyncDispose](),
@@ -305,6 +321,7 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
     }
   } catch (error) {
     following[Symbol.dispose]()
+    await homework[Symbol.asyncDispose]()
     await outbox[Symbol.asyncDispose]()
     await closeServers()
     throw error

@@ -169,6 +169,7 @@ export function createClassBook(store: Store, warn: (error: unknown) => void): C
             database.prepare(`DELETE FROM ${table} WHERE class = ?`).run(classId)
           for (const table of ['lti_courses', 'lti_links'])
             database.prepare(`DELETE FROM ${table} WHERE class = ?`).run(classId)
+          database.prepare('DELETE FROM assignments WHERE class = ?').run(classId)
           database.prepare('DELETE FROM classes WHERE id = ?').run(classId)
         }),
       )
@@ -223,6 +224,8 @@ function deletePeople(database: DatabaseSync, ids: readonly string[]): void {
     const remove = database.prepare(`DELETE FROM ${table} WHERE person = ?`)
     for (const id of ids) remove.run(id)
   }
+  for (const table of ['extensions', 'hand_ins', 'assigned_grades'])
+    for (const id of ids) database.prepare(`DELETE FROM ${table} WHERE person = ?`).run(id)
   const remove = database.prepare('DELETE FROM people WHERE id = ?')
   for (const id of ids) remove.run(id)
 }

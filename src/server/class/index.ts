@@ -18,6 +18,7 @@ import { createConsents } from './consents.ts'
 import { createFeeds } from './feeds.ts'
 import { createForgetting } from './forget.ts'
 import { createHints } from './hints.ts'
+import { createHomeworkBook } from './homework/book.ts'
 import { createJoining } from './joining.ts'
 import { createClassLabs } from './labs/index.ts'
 import { createOwnMachines } from './own-machines.ts'
@@ -68,6 +69,7 @@ export function createClassParts(options: ClassOptions): ClassParts {
     activity,
     consents,
     course,
+    homework: createHomeworkBook(store, classes),
     joinPage: `${origin}/join/`,
     progressOf: (person) => progressOf(person).read(),
     checkedOf: (person) => progressOf(person).checked(),

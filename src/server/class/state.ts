@@ -22,6 +22,7 @@ import type { Activity } from './activity.ts'
 import type { ClassBook } from './book.ts'
 import { showCode } from './codes.ts'
 import type { Consents } from './consents.ts'
+import type { HomeworkBook } from './homework/book.ts'
 import { CLASS_LIMITS } from './limits.ts'
 import { reportedRun } from './own-machines.ts'
 import type { ClassRecord, Member } from './records.ts'
@@ -31,6 +32,7 @@ export interface ClassSources {
   readonly book: ClassBook
   readonly activity: Activity
   readonly consents: Consents
+  readonly homework: HomeworkBook
   readonly course: readonly CourseLesson[]
   /** Address of the page to join, without the code. */
   readonly joinPage: string
@@ -101,6 +103,7 @@ export function seatState(sources: ClassSources, record: ClassRecord, member: Me
     flag: flagOf(book, member),
     place: member.flag ? waiting.indexOf(member.flag.at) + 1 : null,
     watchers: consents.of(member.id),
+    assignments: sources.homework.count(record.id),
   }
 }
 

@@ -5,12 +5,13 @@ import type { ClassFile, ClassFilePerson } from '../../wire/class-api.ts'
 import { firstMistake, ID, LESSON } from '../input.ts'
 import { progressFile, PROGRESS_FILE } from '../store/progress-file.ts'
 import { showCode } from './codes.ts'
+import { areOfPeople, LEDGERS } from './homework/input.ts'
 import { cleanName } from './joining.ts'
 import { CLASS_LIMITS } from './limits.ts'
 import type { ClassRecord } from './records.ts'
 import type { ClassSources } from './state.ts'
 
-const VERSION = 2
+const VERSION = 3
 
 const time = z.iso.datetime({ precision: 3 })
 const name = z.string().max(1_000).transform(cleanName)
@@ -56,7 +57,7 @@ const person = z
 const HEAD = z.object({ format: z.literal('halab-class'), version: z.int().min(1) })
 const FILE: z.ZodType<ClassFile> = z.strictObject({
   format: z.literal('halab-class'),
-  version: z.literal([1, VERSION]),
+  version: z.literal([1, 2, VERSION]),
   exportedAt: time,
   class: z.strictObject({
     id: z.uuid(),
@@ -81,11 +82,12 @@ const FILE: z.ZodType<ClassFile> = z.strictObject({
     }
   }),
   roster: z.array(listed).max(CLASS_LIMITS.rosterPeople),
+  assignments: LEDGERS.optional(),
 })
 
 /** Everything that belongs to a class, except its log, its messages and its labs. */
 export function classFile(
-  { book, progressOf, checkedOf }: ClassSources,
+  { book, progressOf, checkedOf, homework }: ClassSources,
   record: ClassRecord,
   at: Date,
 ): ClassFile {
@@ -124,6 +126,7 @@ export function classFile(
     },
     people,
     roster,
+    assignments: homework.of(id),
   }
 }
 
@@ -140,7 +143,10 @@ export function parseClassFile(value: unknown): ClassFile {
       `The file has version ${head.data.version}; this halab reads versions up to ${VERSION}.`,
       { hint: 'Import it into the halab version that exported it, or update this halab.' },
     )
-  const parsed = FILE.safeParse(value)
+  const parsed = FILE.refine((file) => areOfPeople(file.assignments ?? [], file.people), {
+    path: ['assignments'],
+    error: 'has work of a person who is not in file.people',
+  }).safeParse(value)
   if (parsed.success) return parsed.data
   throw new HalabError('bad-class-file', `${firstMistake(parsed.error, 'file')}.`, {
     hint: 'Nothing was imported. Export the class again, or correct the file at that place.',

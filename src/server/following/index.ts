@@ -58,7 +58,8 @@ export function followLabs(sources: Sources): Following {
 
   /** Returns false if the score has to be saved later. */
   function save(run: RunSummary, { score, max }: Score, at?: string): boolean {
-    if (score === 0 || run.unattended) return true
+    // The score of an exam is saved after the exam, from what was handed in.
+    if (score === 0 || run.unattended || run.exam) return true
     // While the owners are unknown, the score of a learner would go to the owner of the server.
     if (isClosed || isKept(run) || !labOwners.areKnown()) return false
     try {

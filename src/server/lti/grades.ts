@@ -23,6 +23,16 @@ export interface Grade {
   readonly reportedAt?: string | null
   /** When the score rose, but at least a second after the grade before it. */
   readonly timestamp: string
+  /** Set if the lab is in an assignment: the feedback for the learner. */
+  readonly comment?: string
+}
+
+/** The content of a row of `assigned_grades`: what counts for a lab that is in an assignment. */
+export interface AssignedScore {
+  readonly score: number
+  readonly max: number
+  readonly at: string
+  readonly comment: string
 }
 
 export const isSelfReported = ({ score, checked }: Pick<Grade, 'score' | 'checked'>): boolean =>
@@ -36,7 +46,11 @@ const STANDINGS = `
   SELECT platform, service, lti_links.lab, title, points, lti_people.person, subject,
     sends_self_reported AS sendsReported, checked_at AS checkedAt, lab_results.at AS reportedAt,
     MIN(COALESCE(checked_score, 0), points) AS checked,
-    IIF(score > checked_score AND max > 0, ROUND(MIN(score / max, 1) * points, 2), 0) AS reported
+    IIF(score > checked_score AND max > 0, ROUND(MIN(score / max, 1) * points, 2), 0) AS reported,
+    EXISTS (SELECT 1 FROM assignments, json_each(content, '$.labs')
+      WHERE assignments.class = :classId AND value ->> 'lab' = lti_links.lab) AS isAssigned,
+    (SELECT content FROM assigned_grades
+      WHERE assigned_grades.person = lti_people.person AND assigned_grades.lab = lti_links.lab) AS assigned
   FROM lti_links JOIN lti_courses USING (class) JOIN lti_people USING (class)
   LEFT JOIN lab_results ON lab_results.person = lti_people.person AND lab_results.lab = lti_links.lab
   WHERE class = :classId AND is_graded AND (:person IS NULL OR lti_people.person = :person)`
@@ -51,6 +65,9 @@ interface Standing extends Pick<
   readonly service: string
   readonly sendsReported: 0 | 1
   readonly reported: number
+  readonly isAssigned: 0 | 1
+  /** An `AssignedScore` as JSON; null while the learner may see none. */
+  readonly assigned: string | null
 }
 
 interface Learners {
@@ -73,7 +90,11 @@ export function followScores(outbox: Outbox, now: () => number): UpdateGrades {
   }
 }
 
-function dueGrades(database: DatabaseSync, learners: Learners, at: string): readonly NewItem[] {
+export function dueGrades(
+  database: DatabaseSync,
+  learners: Learners,
+  at: string,
+): readonly NewItem[] {
   // Columns are named like the fields of this type, and STRICT tables guarantee their types.
   const standings = database.prepare(STANDINGS).all({ ...learners }) as unknown as Standing[]
   return standings.flatMap((standing) => {
@@ -82,7 +103,11 @@ function dueGrades(database: DatabaseSync, learners: Learners, at: string): read
     const column = service.lineitem ?? `${service.lineitems} ${lab}`
     const address = { kind: GRADE_KIND, destination: platform, key: `${person} ${column}` }
     const last = latestPayload(database, address) as Grade | undefined
-    const grade = nextGrade({ ...standing, service }, last, at)
+    const grade = (standing.isAssigned ? assignedGrade : nextGrade)(
+      { ...standing, service },
+      last,
+      at,
+    )
     if (!grade) return []
     const label = `${lab}: ${gradeWords(grade)}`
     return [{ ...address, classId: learners.classId, person, label, payload: grade }]
@@ -107,9 +132,38 @@ function nextGrade(
   const score = sendsReported ? Math.max(checked, reported, before.score) : checked
   if (score === before.score && isSelfReported({ score, checked }) === isSelfReported(before))
     return undefined
-  const earliestMs = last ? Date.parse(last.timestamp) + LTI_LIMITS.scoreGapMs : 0
-  const timestamp = new Date(Math.max(Date.parse(at), earliestMs)).toISOString()
+  const timestamp = timeAfter(last, at)
   const { checkedAt } = standing.checked > before.checked ? standing : before
   const { reportedAt } = reported > before.score ? standing : before
   return { service, subject, lab, title, score, points, checked, checkedAt, reportedAt, timestamp }
+}
+
+/** Like `nextGrade`, for a lab in an assignment. This grade can fall, for example below a result from before. */
+function assignedGrade(
+  { service, subject, lab, title, points, assigned }: Parameters<typeof nextGrade>[0],
+  last: Grade | undefined,
+  at: string,
+): Grade | undefined {
+  if (assigned === null) return undefined
+  const { score: earned, max, at: checkedAt, comment } = JSON.parse(assigned) as AssignedScore
+  const score = max > 0 ? Number((Math.min(earned / max, 1) * points).toFixed(2)) : 0
+  if (last?.lab === lab && last.score === score && last.comment === comment) return undefined
+  const timestamp = timeAfter(last, at)
+  return {
+    service,
+    subject,
+    lab,
+    title,
+    score,
+    points,
+    checked: score,
+    checkedAt,
+    comment,
+    timestamp,
+  }
+}
+
+function timeAfter(last: Grade | undefined, at: string): string {
+  const earliestMs = last ? Date.parse(last.timestamp) + LTI_LIMITS.scoreGapMs : 0
+  return new Date(Math.max(Date.parse(at), earliestMs)).toISOString()
 }

@@ -19,10 +19,11 @@ export function scoreOf({ payload, delivered }: Item, nowMs: number): object {
     userId: grade.subject,
     scoreGiven: grade.score,
     scoreMaximum: grade.points,
-    activityProgress: grade.score < grade.points ? 'InProgress' : 'Completed',
+    activityProgress: grade.score < grade.points && !grade.comment ? 'InProgress' : 'Completed',
     // With any other value, Moodle and Canvas delete the grade.
     gradingProgress: 'FullyGraded',
     ...(hasComment && { comment: gradeWords(grade) }),
+    ...(grade.comment && { comment: grade.comment }),
     ...(isOtherWork ? { submission: { submittedAt: earnedAt(grade, nowMs) } } : SAME_SUBMISSION),
   }
 }

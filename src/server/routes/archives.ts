@@ -11,14 +11,15 @@ import { param } from './runs.ts'
 
 export function archiveRoutes(
   app: FastifyInstance,
-  { root, runs, labOwners }: ServerContext,
+  { root, runs, labOwners, homework }: ServerContext,
 ): void {
   app.get('/api/archives', ALLOW.anyone, async (request) => {
     const { id, role } = visitorOf(request).person
     // The runs of a whole class are many files. Only those of the person who asks are read.
     const own = new Set(labOwners.labsOf(id).map(({ name }) => name))
     const kept = await listArchives(role === 'owner' ? undefined : own)
-    return kept.filter((run) => labOwners.of(run) === id)
+    const closed = homework.exams.closedTo(visitorOf(request).person)
+    return kept.filter((run) => labOwners.of(run) === id && !closed.includes(run.lab))
   })
 
   app.get('/api/archives/:id', ALLOW.anyone, async (request, reply) => {
@@ -32,6 +33,7 @@ export function archiveRoutes(
     const { run, lines } = await openRun(id, agent)
     // A run of somebody else looks like one that does not exist.
     if (labOwners.of(run) !== person.id) throw noArchive(id)
+    homework.exams.requireOpen(person, run.lab)
     const head = headLine(await headOf(root, run))
     return reply
       .type('application/x-ndjson')

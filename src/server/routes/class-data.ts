@@ -55,7 +55,9 @@ export function classDataRoutes(app: FastifyInstance, context: ServerContext): v
 
   const importOptions = { ...ALLOW.owner, bodyLimit: CLASS_LIMITS.classFileBytes }
   app.post('/api/class/import', importOptions, (request, reply): ClassState => {
-    const record = importClass(classes, parseClassFile(request.body), Date.now())
+    const file = parseClassFile(request.body)
+    const record = importClass(classes, file, Date.now())
+    context.homework.book.restore(record.id, file.assignments ?? [])
     feeds.push()
     reply.code(201)
     return classState(classSources, record, visitorOf(request).person)

@@ -13,7 +13,7 @@ import { visitorOf } from '../people/visitors.ts'
 
 export function labRoutes(
   app: FastifyInstance,
-  { root, runs, pool, labOwners, classLabs, closing }: ServerContext,
+  { root, runs, pool, labOwners, classLabs, homework, closing }: ServerContext,
 ): void {
   /** Starts a lab for the owner, an instructor or a helper. They do not wait in the queue of the learners. */
   const startNow = async (wanted: StartRequest, person: Person): Promise<RunSummary> => {
@@ -56,8 +56,9 @@ export function labRoutes(
 
   // Labs of the pool are hidden until they are claimed.
   app.get('/api/runs', ALLOW.anyone, async (request) => {
-    const { id, role } = visitorOf(request).person
-    if (role !== 'owner') return labOwners.runningOf([id])
+    const { person } = visitorOf(request)
+    const { id, role } = person
+    if (role !== 'owner') return homework.exams.shownTo(person, await labOwners.runningOf([id]))
     return (await runs.list()).filter((run) => !isKept(run) && labOwners.of(run) === id)
   })
 
@@ -67,6 +68,7 @@ export function labRoutes(
     // Checked before anything starts: an unknown or broken lab, or one for another engine, is refused with a hint.
     const { spec } = await loadLab(root, wanted.lab)
     requireEngine(spec, wanted.engine ?? 'namespaces')
+    homework.exams.requireOpen(person, wanted.lab)
     const start = person.role === 'learner' ? classLabs.start : startNow
     return reply.code(202).send(await start(wanted, person))
   })

@@ -19,7 +19,7 @@ const ACTIONS = ['pause', 'resume', 'reset', 'end'] as const
 const CONTINUES: ReadonlySet<string> = new Set(['resume', 'reset'])
 
 export function runRoutes(app: FastifyInstance, context: ServerContext): void {
-  const { runs, sockets, progressOf, classLabs, warn } = context
+  const { runs, sockets, progressOf, classLabs, homework, warn } = context
   const agentOf = (request: FastifyRequest): Promise<AgentClient> =>
     runs.connect(param(request, 'name', RUN), 'page')
   const keep = (work: () => void) => {
@@ -57,10 +57,13 @@ export function runRoutes(app: FastifyInstance, context: ServerContext): void {
   for (const action of ACTIONS)
     app.post(`/api/runs/:name/${action}`, ALLOW['lab-owner'], async (request) => {
       check(EMPTY, request.body)
+      const name = param(request, 'name', RUN)
+      if (action === 'end' && (await homework.endAttempt(visitorOf(request).person, name)))
+        return { name, state: 'ended' }
       if (CONTINUES.has(action)) {
         const { person } = visitorOf(request)
         classLabs.requireTime(person)
-        await classLabs.admit(param(request, 'name', RUN), person)
+        await classLabs.admit(name, person)
       }
       return (await agentOf(request)).post(`/v1/${action}`)
     })
@@ -102,6 +105,7 @@ export function runRoutes(app: FastifyInstance, context: ServerContext): void {
     const task = param(request, 'task', ID)
     const agent = await agentOf(request)
     const result = await agent.post<TaskResult>(`/v1/tasks/${task}/answer`, body)
+    if (result.withheld) return result
     const { lab } = await agent.get<RunSummary>('/v1/run')
     const { status } = result.later ?? result
     keep(() =>

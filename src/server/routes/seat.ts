@@ -89,7 +89,9 @@ export function seatRoutes(app: FastifyInstance, context: ServerContext): void {
 }
 
 /** Whether a learner has done anything that would be missed. An opened lesson is not enough. */
-function hasProgress({ progressOf }: ServerContext, { id, report }: Member): boolean {
+function hasProgress({ progressOf, homework }: ServerContext, member: Member): boolean {
+  if (homework.hasWork(member)) return true
+  const { id, report } = member
   const known = [progressOf(id).read(), ...(report ? [report.progress] : [])]
   return known.some(
     ({ lessons, labs, answers, questions, solutions }) =>

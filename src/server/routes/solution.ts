@@ -11,9 +11,13 @@ import { ALLOW } from '../people/access.ts'
 import { visitorOf } from '../people/visitors.ts'
 import { param } from './runs.ts'
 
-export function solutionRoutes(app: FastifyInstance, { root, progressOf }: ServerContext): void {
+export function solutionRoutes(
+  app: FastifyInstance,
+  { root, progressOf, homework }: ServerContext,
+): void {
   const read = async (request: FastifyRequest): Promise<LabSolution> => {
     const lab = param(request, 'id', LAB)
+    homework.exams.requireOpen(visitorOf(request).person, lab)
     const { folder } = await loadLab(root, lab)
     try {
       return { lab, script: await readTextFile(join(folder, 'solution.sh')) }

@@ -247,4 +247,32 @@ export const MIGRATIONS: readonly string[] = [
   UPDATE classes SET forget_at = forget_at_6;
   ALTER TABLE classes DROP COLUMN forget_at_6;
   `,
+  `
+  CREATE TABLE assignments (
+    class TEXT NOT NULL,
+    assignment INTEGER NOT NULL,
+    content TEXT NOT NULL,
+    PRIMARY KEY (class, assignment)
+  ) STRICT;
+  CREATE TABLE extensions (
+    class TEXT NOT NULL,
+    assignment INTEGER NOT NULL,
+    person TEXT NOT NULL,
+    content TEXT NOT NULL,
+    PRIMARY KEY (class, assignment, person)
+  ) STRICT;
+  CREATE TABLE hand_ins (
+    class TEXT NOT NULL,
+    assignment INTEGER NOT NULL,
+    person TEXT NOT NULL,
+    content TEXT NOT NULL
+  ) STRICT;
+  CREATE TABLE assigned_grades (
+    class TEXT NOT NULL,
+    person TEXT NOT NULL,
+    lab TEXT NOT NULL,
+    content TEXT NOT NULL,
+    PRIMARY KEY (person, lab)
+  ) STRICT;
+  `,
 ]

@@ -49,15 +49,18 @@ function mostCommon(people: readonly RosterPerson[]): Identifier {
 
 /** An empty cell means “no grade” to Moodle. So does `-`, but a spreadsheet takes that for the start of a formula. */
 function write({ columns, rows }: Table, field: Identifier): string {
-  const hasFeedback = rows.some(isSelfReported)
+  const hasFeedback = rows.some(
+    (row) => isSelfReported(row) || row.results.some((it) => it.feedback),
+  )
   const header = columns.flatMap(({ title }) =>
     hasFeedback ? [title, `${title} feedback`] : [title],
   )
   const lines = rows.map((row) => [
     ...[row.person[field] ?? '', row.person.name],
     ...columns.flatMap((column) => {
-      const { score = '', selfReported = false } = resultIn(row, column) ?? {}
-      return hasFeedback ? [score, selfReported ? 'self-reported' : ''] : [score]
+      const { score = '', selfReported = false, feedback } = resultIn(row, column) ?? {}
+      const words = [selfReported && 'self-reported', feedback].filter(Boolean).join(': ')
+      return hasFeedback ? [score, words] : [score]
     }),
   ])
   return csvOf([[FIELDS[field].title, 'Name', ...header], ...lines])

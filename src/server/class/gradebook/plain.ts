@@ -32,16 +32,24 @@ export function spreadsheet(
 
 export const csv: FormatFor = (_, people) => ({
   fileName: 'results.csv',
-  write: ({ columns, rows }) =>
-    spreadsheet(
-      columns.map(({ title, max }) => `${title} (of ${max})`),
+  write({ columns, rows }) {
+    const worded = columns.filter((column) => rows.some((row) => resultIn(row, column)?.feedback))
+    return spreadsheet(
+      [
+        ...columns.map(({ title, max }) => `${title} (of ${max})`),
+        ...worded.map(({ title }) => `${title} feedback`),
+      ],
       rows.map((row) => ({
         person: row.person,
-        points: columns.map((column) => resultIn(row, column)?.score ?? ''),
+        points: [
+          ...columns.map((column) => resultIn(row, column)?.score ?? ''),
+          ...worded.map((column) => resultIn(row, column)?.feedback ?? ''),
+        ],
         isSelfReported: isSelfReported(row),
       })),
       people,
-    ),
+    )
+  },
 })
 
 export const json: FormatFor = () => ({

@@ -8,6 +8,7 @@ import { checkoutDir } from '../../../lib/paths.ts'
 import type { ClassListing } from '../../../wire/class-api.ts'
 import type { PlatformRequest } from '../../../wire/lti-api.ts'
 import { cookieOf, startFixture } from '../../fakes.ts'
+import type { ServerOptions } from '../../index.ts'
 import { sign, startPlatform } from './platform.ts'
 import type { Product } from './rules.ts'
 import { CLIENT_ID } from './tool-tokens.ts'
@@ -40,10 +41,11 @@ export const valueIn = ({ text }: { readonly text: string }, name: string): stri
 export async function startSchool(
   wanted: Partial<PlatformRequest> | null = { deployments: ['d-1'] },
   product: Product = 'moodle',
+  options: Partial<ServerOptions> = {},
 ) {
   const dist = await mkdtemp(join(tmpdir(), 'halab-lti-'))
   await writeFile(join(dist, 'course.json'), JSON.stringify(COURSE))
-  const fixture = await startFixture({ dist, root: checkoutDir })
+  const fixture = await startFixture({ dist, root: checkoutDir, ...options })
   onTestFinished(async () => {
     await fixture[Symbol.asyncDispose]()
     await rm(dist, { recursive: true })
