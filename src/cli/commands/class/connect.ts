@@ -5,6 +5,7 @@ import { connectServer } from '../../../wire/server-client.ts'
 /** The routes below `/api/class`, for one class. */
 export interface ClassRoutes {
   state(): Promise<ClassState>
+  get<T>(path: string): Promise<T>
   post<T>(path: string, body?: unknown): Promise<T>
   /** Everything that belongs to the class, as a file; `csv` has only the results. */
   export(format: 'json' | 'csv'): Promise<Buffer>
@@ -28,6 +29,7 @@ export async function connectClass(id?: string): Promise<ClassRoutes> {
   }
   return {
     state: () => server.get<ClassState>(at('')).catch(explain),
+    get: <T>(path: string) => server.get<T>(at(path)).catch(explain),
     post: <T>(path: string, body?: unknown) => server.post<T>(at(path), body).catch(explain),
     export: (format) => server.download(at('/export', { format })).catch(explain),
   }

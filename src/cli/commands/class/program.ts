@@ -7,6 +7,7 @@ import { FAULTS } from '../../../wire/faults.ts'
 import { type AddCommand, adderTo, type End, HELP_COMMAND } from '../../parsing/add-command.ts'
 import { positiveNumber, wholeNumber } from '../../parsing/arguments.ts'
 import { endTime, rosterColumns, seatNumbers } from './arguments.ts'
+import { addAssignmentCommands } from './homework/program.ts'
 import type { OpenOptions } from './open.ts'
 import { courseOption } from '../../parsing/course-option.ts'
 import { servedEngineOption } from '../../parsing/engine-option.ts'
@@ -49,6 +50,7 @@ export function addClassCommands(command: AddCommand, io: Io, end: End): void {
   addAccess(forClass(during), io, end)
   addLabs(during, io, end)
   addFiles(adderTo(parent, 'People and results:'), io, end)
+  addAssignmentCommands(adderTo(parent, 'People and results:'), forClass, io, end)
 }
 
 interface ForClass {
