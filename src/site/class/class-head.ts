@@ -6,6 +6,7 @@ import { timeLeft } from '../seat/time-left.ts'
 import { openLessonDialog, openMessageDialog } from './announce-dialogs.ts'
 import { openClassMenu } from './class-menu.ts'
 import type { Desk } from './desk.ts'
+import { openAssignmentsDialog } from './homework/assignments-dialog.ts'
 import { EXTRA_MINUTES } from './seat-menu.ts'
 import { lessonTitle } from './seats.ts'
 
@@ -40,6 +41,7 @@ export function classHead(desk: Desk): ClassHead {
     'div',
     { class: 'class-actions', role: 'group', 'aria-label': 'For everyone' },
     ...(leads ? [more, lead, message, lock] : []),
+    button('Assignments', 'btn', () => desk.run(() => openAssignmentsDialog(desk))),
     projector,
     ...(leads ? [menu] : []),
     ...(desk.person.role === 'owner' ? [another] : []),

@@ -26,8 +26,15 @@ export function headActions(parent: HTMLElement): (state: LabState) => void {
   })
   const [debriefing, renderDebriefing] = liveDebriefing()
   parent.append(debriefing, pause, reset, end)
+  let hasBar = false
   return (state) => {
-    const { run, isGuest, woken } = state
+    const { run, isGuest, woken, person } = state
+    if (!hasBar && person?.role === 'learner') {
+      hasBar = true
+      void import('../homework/hand-in-bar.ts').then(({ handInBar }) =>
+        parent.closest('lab-head')?.after(handInBar()),
+      )
+    }
     renderDebriefing(state)
     const isWaking = run?.state === 'paused' && (run.paused?.by === 'pool' || woken !== null)
     const settled =
@@ -35,5 +42,6 @@ export function headActions(parent: HTMLElement): (state: LabState) => void {
     setText(pause, run?.state === 'paused' ? 'Resume' : 'Pause')
     pause.hidden = reset.hidden = isGuest || !settled
     end.hidden = run === null || isGuest
+    if (run?.exam) reset.hidden = debriefing.hidden = true
   }
 }

@@ -83,7 +83,8 @@ class LabPanels extends HTMLElement {
     renderBootSteps(this.#boot, state)
     const passed = results?.tasks.filter(({ status }) => status === 'pass').length ?? 0
     const of = results?.tasks.length
-    if (this.#tasksTab) setText(this.#tasksTab, of ? `Tasks ${passed}/${of}` : 'Tasks')
+    if (this.#tasksTab)
+      setText(this.#tasksTab, of && !run?.exam ? `Tasks ${passed}/${of}` : 'Tasks')
     if (run?.state === 'resetting') this.#dropGone([])
     if (!usable || terminals === null) {
       this.#wishes ??= []

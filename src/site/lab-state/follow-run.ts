@@ -84,6 +84,8 @@ function onEvent(event: AgentEvent, narrator: Narrator, onEnd: OnEnd) {
 }
 
 function onRunEvent(run: RunSummary, onEnd: OnEnd) {
+  if (run.state === 'ended' && run.exam)
+    return onEnd('Your attempt at the exam has ended, and was handed in.', 'ended')
   if (run.state === 'ended')
     return onEnd('The lab was ended on another page, or with `halab down`.', 'ended')
   const { run: before, woken } = labState()

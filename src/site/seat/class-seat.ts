@@ -8,6 +8,7 @@ import css from '../styles/seat.css?inline'
 import { adoptStyles } from '../elements/adopt-styles.ts'
 import { button, el, setAttributes, setText } from '../elements/dom.ts'
 import { errorBlock } from '../elements/error-block.ts'
+import { assignmentsLink } from '../homework/assignments-link.ts'
 import { followState } from '../lab-state/follow-state.ts'
 import { askForHelp } from './ask-for-help.ts'
 import { notices } from './notices.ts'
@@ -21,6 +22,7 @@ class ClassSeat extends HTMLElement {
   #abort: AbortController | undefined
   #state: SeatState | undefined
   readonly #time = el('span', { class: 'seat-time' })
+  readonly #assignments = assignmentsLink()
   readonly #error = el('div', { class: 'seat-error', role: 'alert', hidden: true })
   readonly #help = askForHelp((action) => this.#act(action))
   readonly #notices = notices((action) => this.#act(action))
@@ -29,7 +31,13 @@ class ClassSeat extends HTMLElement {
     if (this.#abort) return
     this.#abort = new AbortController()
     const { signal } = this.#abort
-    this.append(this.#time, this.#help.element, this.#notices.element, this.#error)
+    this.append(
+      this.#time,
+      this.#assignments,
+      this.#help.element,
+      this.#notices.element,
+      this.#error,
+    )
     void followState<SeatState>('/ws/seat', { state: (state) => this.#show(state) }, signal)
     const clock = setInterval(() => this.#tick(), CLOCK_MS)
     signal.addEventListener('abort', () => clearInterval(clock))
@@ -42,6 +50,7 @@ class ClassSeat extends HTMLElement {
 
   #show(state: SeatState) {
     this.#state = state
+    this.#assignments.hidden = !state.assignments
     this.#help.render(state)
     this.#notices.render(state)
     this.#tick()

@@ -26,6 +26,7 @@ export function taskList(signal: AbortSignal): HTMLElement {
     for (const card of cards.values()) card.update(state)
     const { results } = state
     check.disabled = results === null
+    if (state.run?.exam) return setText(score, 'This is an exam. You get your verdicts afterwards.')
     setText(
       score,
       results

@@ -1,0 +1,104 @@
+/** An instructor sets homework and an exam, and a learner hands them in. The labs have a real agent API, and no cluster. */
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import type { Browser, Page } from '@playwright/test'
+import { gradedLabs } from '../src/lab/agent/testing/graded-labs.ts'
+import { startServer } from '../src/server/index.ts'
+import { ask, openClass } from './support/class.ts'
+import { expect, expectAccessible, test } from './support/test.ts'
+
+/** Opens a class on a server of its own: the instructor is on `page`, and Ann has joined in another browser. */
+async function openSchool(page: Page, browser: Browser, stack: AsyncDisposableStack) {
+  const state = await mkdtemp(join(tmpdir(), 'halab-homework-'))
+  stack.defer(() => rm(state, { recursive: true, force: true }))
+  const labs = stack.use(await gradedLabs())
+  const server = await startServer({ port: 0, state, runs: labs.runs })
+  stack.defer(() => server.close())
+  stack.defer(async () => void (await page.goto('about:blank')))
+  const { origin } = new URL(server.url)
+  await page.goto(server.url.replace('/#', '/class/#'))
+  await expect(page.locator('.opening-form')).toBeVisible()
+  const { code } = await openClass(page, 'Distributed systems')
+  const ann = await stack.use(await browser.newContext()).newPage()
+  await ann.goto(`${origin}/join/`)
+  await ask(ann, 'POST', '/join', { code, name: 'Ann' })
+  await page.reload()
+  await page.getByRole('button', { name: 'Assignments' }).press('Enter')
+  await page.getByRole('button', { name: 'New assignment' }).press('Enter')
+  await page.getByLabel('A tour of the lab').check()
+  await page.getByLabel('Deadline').fill(`${new Date().getFullYear() + 2}-03-01T17:00`)
+  return { labs, ann, origin }
+}
+
+async function answer(ann: Page, value: string) {
+  const task = ann.locator('lab-task[data-task="find-leader"]')
+  await task.getByRole('textbox').fill(value)
+  await task.getByRole('textbox').press('Enter')
+  return task
+}
+
+// The fixture `halab` builds the site.
+test('homework is set, handed in, and comes back as feedback', async ({
+  page,
+  browser,
+  halab: _built,
+}) => {
+  await using stack = new AsyncDisposableStack()
+  const { ann, origin } = await openSchool(page, browser, stack)
+  await page.getByLabel('Title').fill('Week 1')
+  await page.getByLabel('Late work').selectOption('deduct')
+  await expectAccessible(page)
+  await page.getByLabel('Percent for each day').press('Enter')
+  await expect(page.getByRole('row', { name: /Ann/ })).toContainText('not handed in')
+
+  await ann.goto(`${origin}/assignments/`)
+  await ann.getByRole('link', { name: 'Open the lab' }).press('Enter')
+  await ann.getByRole('button', { name: 'Start lab' }).press('Enter')
+  await expect(await answer(ann, 'cp-2')).toContainText('cp-2 held the lease.')
+  await ann.getByRole('button', { name: 'Hand in' }).press('Enter')
+  await expect(ann.locator('.hand-in')).toContainText('1 of 3 points.')
+  await ann.getByRole('link', { name: 'Assignments' }).press('Enter')
+  await expect(ann.locator('.feedback')).toContainText('No process has been killed.')
+  await expectAccessible(ann)
+
+  await page.getByRole('button', { name: '1 of 3' }).press('Enter')
+  await expect(page.getByRole('dialog', { name: 'Feedback for Ann' })).toContainText(
+    'There is no ConfigMap.',
+  )
+})
+
+test('an exam shows no verdict until the instructor ends it @all-pages', async ({
+  page,
+  browser,
+  halab: _built,
+}) => {
+  await using stack = new AsyncDisposableStack()
+  const { ann, origin } = await openSchool(page, browser, stack)
+  await page.getByLabel('Title').fill('Final')
+  await page.getByLabel('Exam: limited time').check()
+  await page.getByRole('button', { name: 'Create the assignment' }).press('Enter')
+  await page.getByRole('button', { name: 'Give more time: Ann' }).press('Enter')
+  await page.getByLabel('More attempts at each lab').fill('1')
+  await page.getByRole('button', { name: 'Save' }).press('Enter')
+  await expect(page.getByRole('row', { name: /Ann/ })).toContainText('1 more attempt')
+  await expectAccessible(page)
+
+  await ann.goto(`${origin}/assignments/`)
+  await ann.getByRole('button', { name: 'Start the exam' }).press('Enter')
+  await ann.getByRole('button', { name: 'Start now' }).press('Enter')
+  await expect(ann.locator('.hand-in')).toContainText(/Exam: 4\d min left/)
+  await expect(await answer(ann, 'cp-2')).toContainText('Your answer "cp-2" is saved.')
+  await expect(
+    ann.getByRole('button', { name: /^(Check|Hint|Reset|End lab|Show the solution)/ }),
+  ).toHaveCount(0)
+  await expectAccessible(ann)
+  await ann.getByRole('button', { name: 'Hand in' }).press('Enter')
+  await ann.getByRole('button', { name: 'Hand in now' }).press('Enter')
+  await expect(ann.locator('.assignment')).toContainText('You get your verdicts here')
+  await expect(ann.locator('.feedback')).toHaveCount(0)
+
+  await ask(page, 'POST', '/class/assignments/1/change', { dueAt: new Date().toISOString() })
+  await ann.reload()
+  await expect(ann.locator('.assignment')).toContainText('1 of 3 points.')
+})

@@ -1,0 +1,152 @@
+/** The dialog that creates an assignment, or changes one. */
+import {
+  type Assignment,
+  type AssignmentRequest,
+  HOMEWORK_INPUT,
+  type LateRule,
+} from '../../../wire/homework-api.ts'
+import { HalabError } from '../../../lib/errors.ts'
+import { el } from '../../elements/dom.ts'
+import { labState } from '../../lab-state/store.ts'
+import { oneForEachLab } from '../../progress/outline.ts'
+import type { Desk } from '../desk.ts'
+import { openDialog } from '../dialog.ts'
+import { choice, field, localTime, select, timeInput, timeOf } from '../fields.ts'
+import { chosenLessons } from '../seats.ts'
+
+const LATE = [
+  ['refuse', 'is refused'],
+  ['mark', 'is accepted, and marked as late'],
+  ['deduct', 'is accepted, with a deduction'],
+] as const
+
+export function numberInput(value: number | undefined, max: number): HTMLInputElement {
+  return el('input', { type: 'number', min: '1', max: String(max), value: value?.toString() })
+}
+
+/** The time in the field. A field has no seconds, so a time that was not changed stays exactly as it is. */
+export function changedTime(
+  input: HTMLInputElement,
+  before: string | undefined,
+): string | undefined {
+  if (before !== undefined && input.value === localTime(new Date(before))) return before
+  return timeOf(input) ?? undefined
+}
+
+/** Without `before`, the assignment is new. `saved` is called with its id. */
+export function openAssignmentForm(
+  desk: Desk,
+  before: Assignment | undefined,
+  saved: (id: number) => void,
+) {
+  const title = el('input', {
+    required: true,
+    maxlength: String(HOMEWORK_INPUT.titleChars),
+    value: before?.title,
+  })
+  const labs = labChoice(desk, before)
+  const opens = timeInput(before?.opensAt ?? new Date().toISOString())
+  const due = timeInput(before?.dueAt ?? null)
+  opens.required = due.required = true
+  const rules = ruleFields(before)
+  openDialog({
+    title: before ? 'Change the assignment' : 'New assignment',
+    content: [
+      field('Title', title),
+      ...labs.elements,
+      el('div', { class: 'assignment-fields' }, field('Opens', opens), field('Deadline', due)),
+      ...rules.elements,
+      el(
+        'p',
+        { class: 'assignment-note' },
+        'A class that would end before the deadline is made longer.',
+      ),
+    ],
+    accept: before ? 'Save' : 'Create the assignment',
+    action: async () => {
+      const request: AssignmentRequest = {
+        title: title.value,
+        labs: labs.read(),
+        opensAt: changedTime(opens, before?.opensAt),
+        dueAt: changedTime(due, before?.dueAt) ?? '',
+        ...rules.read(),
+      }
+      const path = before ? `/assignments/${before.id}/change` : '/assignments'
+      saved((await desk.ask<Assignment>(path, request)).id)
+      return undefined
+    },
+  })
+}
+
+function labChoice(desk: Desk, before: Assignment | undefined) {
+  const titles = new Map(labState().labs.map(({ id, title }) => [id, title]))
+  const list = el('div', { class: 'assignment-choice', role: 'group', 'aria-label': 'Labs' })
+  for (const { label, lessons } of chosenLessons(desk.course, desk.state().lessons)) {
+    const boxes = oneForEachLab(lessons).map(({ lab, title }) => {
+      const checked = before?.labs.some((each) => each.lab === lab)
+      return choice(
+        titles.get(lab) ?? title,
+        el('input', { type: 'checkbox', value: lab, checked }),
+      )
+    })
+    if (boxes.length > 0) list.append(el('p', { class: 'field-note' }, label), ...boxes)
+  }
+  return {
+    elements: [el('span', { class: 'field-label', 'aria-hidden': 'true' }, 'Labs'), list],
+    read() {
+      const chosen = [...list.querySelectorAll<HTMLInputElement>(':checked')].map(
+        ({ value }) => value,
+      )
+      if (chosen.length > 0 && chosen.length <= HOMEWORK_INPUT.labs) return chosen
+      throw new HalabError('bad-input', `Choose between 1 and ${HOMEWORK_INPUT.labs} labs`)
+    },
+  }
+}
+
+function ruleFields(before: Assignment | undefined) {
+  const isExam = el('input', { type: 'checkbox', checked: Boolean(before?.exam) })
+  const minutes = numberInput(before?.exam?.minutes ?? 45, HOMEWORK_INPUT.examMinutes)
+  const attempts = numberInput(before?.exam?.attempts ?? 1, HOMEWORK_INPUT.attempts)
+  const late = select(LATE, before?.late.rule)
+  const percent = numberInput(before?.late.rule === 'deduct' ? before.late.percent : 10, 100)
+  const deduction = field('Percent for each day', percent)
+  const ofHomework = el('div', { class: 'assignment-fields' }, field('Late work', late), deduction)
+  const manual = el(
+    'a',
+    { href: '/manual/homework/#which-labs-make-a-fair-exam', target: '_blank' },
+    'which labs make a fair exam',
+  )
+  const ofExam = el(
+    'div',
+    { class: 'assignment-fields' },
+    field('Minutes for an attempt', minutes),
+    field('Attempts at each lab', attempts),
+    el('p', {}, 'The solutions of halab’s own labs are public. The manual says ', manual, '.'),
+  )
+  const show = () => {
+    ofHomework.hidden = isExam.checked
+    ofExam.hidden = !isExam.checked
+    deduction.hidden = late.value !== 'deduct'
+    // A hidden field must not keep the form from being sent.
+    percent.disabled = isExam.checked || deduction.hidden
+    minutes.disabled = attempts.disabled = !isExam.checked
+  }
+  for (const input of [percent, minutes, attempts]) input.required = true
+  for (const control of [isExam, late]) control.addEventListener('change', show)
+  show()
+  const lateRule = (): LateRule =>
+    late.value === 'deduct'
+      ? { rule: 'deduct', percent: percent.valueAsNumber }
+      : { rule: late.value === 'mark' ? 'mark' : 'refuse' }
+  return {
+    elements: [
+      choice('Exam: limited time and attempts, no hints, and verdicts at the end', isExam),
+      ofHomework,
+      ofExam,
+    ],
+    read: (): Pick<AssignmentRequest, 'late' | 'exam'> =>
+      isExam.checked
+        ? { exam: { minutes: minutes.valueAsNumber, attempts: attempts.valueAsNumber } }
+        : { exam: null, late: lateRule() },
+  }
+}

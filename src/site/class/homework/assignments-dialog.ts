@@ -1,0 +1,152 @@
+/** The dialog in which staff follow the assignments of a class: the list, or one assignment with its learners. */
+import { isHalabError } from '../../../lib/errors.ts'
+import { counted } from '../../../lib/words.ts'
+import type { AssignmentListing, FollowedAssignment } from '../../../wire/homework-api.ts'
+import { ruleWords, timeWords } from '../../../wire/homework-words.ts'
+import { button, el } from '../../elements/dom.ts'
+import { get } from '../../lab-state/api.ts'
+import type { Desk } from '../desk.ts'
+import { openDialog } from '../dialog.ts'
+import { openAssignmentForm } from './assignment-form.ts'
+import { learnerTable } from './learner-table.ts'
+
+/** How often the open dialog asks for new hand-ins. */
+const REFRESH_MS = 3_000
+
+const NONE =
+  'An assignment has labs and a deadline. Learners solve the labs on this server, and hand them in. Their grades and their feedback go to your gradebook.'
+
+/** Shows the assignment with this id, or with null the list. */
+type Show = (id: number | null) => void
+
+interface Page {
+  readonly title: string
+  readonly content: readonly Node[]
+  readonly actions: readonly HTMLElement[]
+}
+
+export async function openAssignmentsDialog(desk: Desk): Promise<void> {
+  const read = <T>(path: string) =>
+    get<T>(`/class/assignments${path}?class=${encodeURIComponent(desk.state().id)}`)
+  const dialog = el('dialog', {
+    class: 'class-dialog assignments-dialog',
+    'aria-labelledby': 'assignments-title',
+  })
+  let wanted: number | null = null
+  let shown = ''
+
+  const draw = ({ title, content, actions }: Page) => {
+    const heading = el('h2', { id: 'assignments-title', tabindex: '-1' }, title)
+    const close = keyed(
+      'close',
+      button('Close', 'btn', () => dialog.close()),
+    )
+    const parts = [heading, ...content, el('p', { class: 'dialog-actions' }, ...actions, close)]
+    const text = parts.map((part) => part.textContent).join()
+    if (text === shown) return
+    shown = text
+    const key = (document.activeElement as HTMLElement | null)?.dataset.key
+    dialog.replaceChildren(...parts)
+    const same = [...dialog.querySelectorAll<HTMLElement>('[data-key]')].find(
+      (each) => each.dataset.key === key,
+    )
+    ;(same ?? heading).focus()
+  }
+  const refresh = async () => {
+    const id = wanted
+    const page =
+      id === null
+        ? listPage(desk, await read<AssignmentListing[]>(''), show)
+        : assignmentPage(desk, await read<FollowedAssignment>(`/${id}`), show)
+    // While another dialog is in front, the button that opened it has to stay, so that the focus can return to it.
+    if (id === wanted && document.querySelectorAll('class-page dialog[open]').length <= 1)
+      draw(page)
+  }
+  // If the connection is lost, the class view says so, and the dialog keeps what it has.
+  const show: Show = (id) => {
+    wanted = id
+    refresh().catch((error: unknown) => {
+      if (isHalabError(error) && error.code === 'unknown-assignment') show(null)
+    })
+  }
+  await refresh()
+  const timer = setInterval(
+    () => (dialog.isConnected ? show(wanted) : clearInterval(timer)),
+    REFRESH_MS,
+  )
+  dialog.addEventListener('close', () => dialog.remove())
+  // The router replaces this element with its page, and with it the dialog.
+  document.querySelector('class-page')?.append(dialog)
+  dialog.showModal()
+}
+
+/** After the dialog is drawn again, the element with the same key gets the focus. */
+function keyed(key: string, element: HTMLElement): HTMLElement {
+  element.dataset.key = key
+  return element
+}
+
+function listPage(desk: Desk, all: readonly AssignmentListing[], show: Show): Page {
+  const learners = counted(desk.state().seats.length, 'learner')
+  const items = all.map((each) =>
+    el(
+      'li',
+      {},
+      keyed(
+        `open ${each.id}`,
+        button(each.title, 'link-button', () => show(each.id)),
+      ),
+      el('p', {}, `Handed in by ${each.complete} of ${learners}. ${timeWords(each)}`),
+      el(
+        'p',
+        { class: 'assignment-note' },
+        `${each.labs.map(({ title }) => title).join(' · ')}. ${ruleWords(each)}`,
+      ),
+    ),
+  )
+  const add = button('New assignment', 'btn primary', () =>
+    openAssignmentForm(desk, undefined, show),
+  )
+  return {
+    title: 'Assignments',
+    content: [
+      all.length === 0 ? el('p', {}, NONE) : el('ul', { class: 'assignment-list' }, ...items),
+    ],
+    actions: desk.person.role === 'helper' ? [] : [keyed('add', add)],
+  }
+}
+
+function assignmentPage(desk: Desk, assignment: FollowedAssignment, show: Show): Page {
+  const { id, title } = assignment
+  const back = keyed(
+    'back',
+    button('All assignments', 'btn', () => show(null)),
+  )
+  const change = keyed(
+    'change',
+    button('Change', 'btn', () => openAssignmentForm(desk, assignment, show)),
+  )
+  const remove = button('Delete', 'btn danger', () =>
+    openDialog({
+      title: `Delete “${title}”?`,
+      content: [
+        el('p', {}, 'This also deletes everything that was handed in, and cannot be undone.'),
+      ],
+      accept: 'Delete the assignment',
+      isDanger: true,
+      action: async () => {
+        await desk.ask(`/assignments/${id}/remove`)
+        show(null)
+        return undefined
+      },
+    }),
+  )
+  return {
+    title,
+    content: [
+      el('p', {}, `${timeWords(assignment)} ${ruleWords(assignment)}`),
+      learnerTable(desk, assignment, () => show(id)),
+    ],
+    actions: desk.person.role === 'helper' ? [back] : [back, change, keyed('remove', remove)],
+  }
+}

@@ -1,0 +1,89 @@
+/** One assignment on the learner's page: its deadline, its labs, what can be done with them, and the feedback. */
+import { minutesUntil, spanWords } from '../../lib/words.ts'
+import type { AssignedLab, LabStanding } from '../../wire/homework-api.ts'
+import { ruleWords, timeWords } from '../../wire/homework-words.ts'
+import type { RunSummary } from '../../wire/lab.ts'
+import { confirmButton } from '../elements/confirm-button.ts'
+import { el, setText } from '../elements/dom.ts'
+import { post } from '../lab-state/api.ts'
+import { requestLab } from '../lab-state/request-lab.ts'
+import { feedbackList } from './feedback.ts'
+import { type SeatAssignment, serverNow, troubleWords } from './requests.ts'
+import { hasTime, labWords } from './words.ts'
+
+const HOMEWORK =
+  'Solve each lab beside its lesson, and press “Hand in” above the lab. Your best hand-in counts.'
+const EXAM =
+  'An exam has no hints and no Reset, and you get your verdicts afterwards. When your time is over, your lab is handed in as it is.'
+
+export function assignmentCard(assignment: SeatAssignment): HTMLElement {
+  const { id, title, opensAt, exam, labs, standing } = assignment
+  const { dueAt, extension } = standing
+  const own = exam && {
+    minutes: exam.minutes + (extension.minutes ?? 0),
+    attempts: exam.attempts + (extension.attempts ?? 0),
+  }
+  const rules = ruleWords({ ...assignment, exam: own })
+  const items = labs.flatMap((lab, at) => {
+    const its = standing.labs[at]
+    return its ? labItem(assignment, lab, its) : []
+  })
+  return el(
+    'section',
+    { class: 'assignment', 'aria-labelledby': `assignment-${id}` },
+    el('h2', { id: `assignment-${id}` }, title),
+    el('p', {}, el('strong', {}, timeWords({ opensAt, dueAt }, serverNow())), ` ${rules}`),
+    hasTime(assignment, serverNow()) &&
+      el('p', { class: 'assignment-note' }, exam ? EXAM : HOMEWORK),
+    items.length > 0 && el('ul', { class: 'assignment-labs' }, ...items),
+  )
+}
+
+function labItem(assignment: SeatAssignment, lab: AssignedLab, standing: LabStanding): HTMLElement {
+  const status = el('p', { role: 'status' }, labWords(assignment, standing, serverNow()))
+  const tasks = standing.grade?.tasks ?? []
+  return el(
+    'li',
+    {},
+    el(
+      'div',
+      { class: 'assignment-lab' },
+      el('h3', {}, lab.title),
+      status,
+      actionOf(assignment, lab, standing, status),
+    ),
+    tasks.length > 0 && feedbackList(tasks),
+  )
+}
+
+function actionOf(
+  assignment: SeatAssignment,
+  { lab, lesson }: AssignedLab,
+  { attempt, attemptsLeft, handedInAt }: LabStanding,
+  status: HTMLElement,
+): HTMLElement | null {
+  const { id, exam, standing } = assignment
+  const href = `/${lesson}/`
+  if (attempt) return el('a', { class: 'btn primary', href }, 'Continue')
+  if (!hasTime(assignment, serverNow()) || attemptsLeft === 0) return null
+  if (!exam) return el('a', { class: handedInAt ? 'btn' : 'btn primary', href }, 'Open the lab')
+  const minutes = exam.minutes + (standing.extension.minutes ?? 0)
+  const time = spanWords(Math.min(minutes, minutesUntil(standing.dueAt, serverNow())))
+  const send = () =>
+    post<RunSummary>(`/seat/assignments/${id}/start`, { lab }).catch((error: unknown) => {
+      // Says where the learner is in the queue. The request is then repeated.
+      setText(status, troubleWords(error))
+      throw error
+    })
+  return confirmButton({
+    label: handedInAt ? 'Start another attempt' : 'Start the exam',
+    question: `You have ${time} from the moment at which the lab is usable.`,
+    yes: 'Start now',
+    no: 'Not yet',
+    className: 'btn primary',
+    async action() {
+      setText(status, 'Your lab is starting.')
+      if (await requestLab({ lab }, send).catch(() => null)) location.assign(href)
+    },
+  })
+}

@@ -1,0 +1,113 @@
+/** The line above a lab that is in an assignment: its deadline or the time left, and the button “Hand in”. */
+import { timeWords } from '../../wire/homework-words.ts'
+import { adoptStyles } from '../elements/adopt-styles.ts'
+import { confirmButton } from '../elements/confirm-button.ts'
+import { button, el, setAttributes, setText } from '../elements/dom.ts'
+import { labState, subscribe } from '../lab-state/store.ts'
+import css from '../styles/hand-in.css?inline'
+import {
+  handIn,
+  readAssignments,
+  REFRESH_MS,
+  type SeatAssignment,
+  serverNow,
+  troubleWords,
+} from './requests.ts'
+import { hasTime, labWords, leftWords } from './words.ts'
+
+adoptStyles(css)
+
+/** From here on, the time left is shown as a warning. */
+const SHORT_MS = 5 * 60_000
+
+/** The bar lives as long as the dock, which the router keeps. */
+export function handInBar(): HTMLElement {
+  let all: readonly SeatAssignment[] = []
+  const title = el('a', { href: '/assignments/' })
+  const time = el('span', { class: 'hand-in-time' })
+  const status = el('span', { role: 'status' })
+  const trouble = el('p', { class: 'hand-in-trouble', role: 'alert' })
+  const homework = button('Hand in', 'btn primary', () => void send())
+  const exam = confirmButton({
+    label: 'Hand in',
+    question: 'This ends your attempt and its lab.',
+    yes: 'Hand in now',
+    no: 'Not yet',
+    className: 'btn primary',
+    action: send,
+  })
+  const words = el('p', {}, title, ' ', time, ' ', status)
+  const bar = el(
+    'section',
+    { class: 'hand-in', 'aria-label': 'Assignment', hidden: true },
+    words,
+    homework,
+    exam,
+    trouble,
+  )
+
+  function current() {
+    const { run } = labState()
+    const assignment = all.find(({ labs }) => labs.some(({ lab }) => lab === run?.lab))
+    const standing = assignment?.standing.labs.find(({ lab }) => lab === run?.lab)
+    // After an exam, its lab is for practice again.
+    if (!run || !assignment || !standing || Boolean(assignment.exam) !== Boolean(run.exam))
+      return null
+    return { run, assignment, standing }
+  }
+
+  function render() {
+    const found = current()
+    bar.hidden = found === null
+    setAttributes(bar, { 'data-attempt': found?.run.exam !== undefined })
+    if (!found) return
+    const { run, assignment, standing } = found
+    const nowMs = serverNow()
+    const endsAt = run.ms.usable === null ? null : (run.exam?.endsAt ?? null)
+    setText(title, assignment.title)
+    setAttributes(time, { 'data-short': endsAt !== null && Date.parse(endsAt) - nowMs < SHORT_MS })
+    if (run.exam)
+      setText(
+        time,
+        endsAt ? `Exam: ${leftWords(endsAt, nowMs)}.` : 'Your time begins when the lab is usable.',
+      )
+    else setText(time, timeWords({ ...assignment, dueAt: assignment.standing.dueAt }, nowMs))
+    setText(status, run.exam ? '' : labWords(assignment, standing, nowMs))
+    homework.hidden = run.exam !== undefined || !hasTime(assignment, nowMs)
+    exam.hidden = run.exam === undefined
+  }
+
+  async function send() {
+    const found = current()
+    // `disabled` is not used here, because the button would lose the focus.
+    if (!found || homework.ariaDisabled) return
+    homework.ariaDisabled = 'true'
+    setText(trouble, '')
+    try {
+      all = await handIn(found.assignment.id, found.run.lab)
+      if (found.run.exam) location.assign('/assignments/')
+    } catch (error) {
+      setText(trouble, troubleWords(error))
+    }
+    homework.ariaDisabled = null
+    render()
+  }
+
+  async function refresh() {
+    // If the server does not answer, the dock says so, and the time is still counted.
+    if (labState().run) all = await readAssignments().catch(() => all)
+    render()
+  }
+
+  subscribe((state, before) => {
+    // The style sheet hides what an exam does not have.
+    document.documentElement.toggleAttribute('data-exam', state.run?.exam !== undefined)
+    if (state === before || state.run?.name !== before.run?.name) {
+      setText(trouble, '')
+      void refresh()
+    }
+    if (state.run !== before.run) render()
+  }, new AbortController().signal)
+  setInterval(() => void refresh(), REFRESH_MS)
+  return bar
+}

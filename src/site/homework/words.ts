@@ -1,0 +1,33 @@
+/** What a learner reads about a lab of an assignment. All functions are pure. */
+import { clockWords, counted, minutesUntil, spanWords } from '../../lib/words.ts'
+import type { LabStanding } from '../../wire/homework-api.ts'
+import type { SeatAssignment } from './requests.ts'
+
+export const leftWords = (endsAt: string, nowMs: number): string =>
+  `${spanWords(minutesUntil(endsAt, nowMs))} left`
+
+/** Whether the server would take homework, or start an attempt, now. */
+export function hasTime({ late, standing }: SeatAssignment, nowMs: number): boolean {
+  return late.rule !== 'refuse' || Date.parse(standing.dueAt) > nowMs
+}
+
+export function labWords(assignment: SeatAssignment, lab: LabStanding, nowMs: number): string {
+  const { attempt, handedInAt, attemptsLeft, grade } = lab
+  if (attempt)
+    return attempt.endsAt
+      ? `Your attempt is running: ${leftWords(attempt.endsAt, nowMs)}.`
+      : 'Your lab is starting.'
+  const handed = handedInAt === null ? '' : `Handed in: ${clockWords(handedInAt, nowMs)}.`
+  if (grade)
+    return handedInAt === null
+      ? grade.summary
+      : `Handed in: ${clockWords(grade.at, nowMs)}. ${grade.summary}`
+  if (!assignment.exam) return 'Not handed in yet.'
+  const parts = [
+    handed && `${handed} You get your verdicts here when the exam is over for everybody.`,
+    hasTime(assignment, nowMs) &&
+      attemptsLeft &&
+      `You have ${counted(attemptsLeft, 'attempt')} left.`,
+  ]
+  return parts.filter(Boolean).join(' ') || 'Nothing was handed in.'
+}
