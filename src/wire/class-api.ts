@@ -57,6 +57,7 @@ import type { Agenda, ClassTimer } from './agenda-api.ts'
 import type { ClassDay, DailyHours, DaysChange } from './days-api.ts'
 import type { FaultName, FaultOptions } from './faults.ts'
 import type { HeldSeat } from './joining-api.ts'
+import type { Ledger } from './homework-api.ts'
 import type { SendingSummary } from './outbox-api.ts'
 import type { PersonSummary, Role } from './person.ts'
 import type { ProgressFile } from './server-api.ts'
@@ -114,6 +115,8 @@ export interface SeatState extends ClassTime {
   readonly watchers: readonly Watcher[]
   /** The place in the queue for labs, if the server has paused the learner's lab and has no room for it yet. */
   readonly labPlace?: number
+  /** How many assignments the class has. Absent if it has none. */
+  readonly assignments?: number
 }
 
 export interface ClassMessage {
@@ -396,6 +399,7 @@ export interface ClassFile {
   readonly roster: readonly RosterPerson[]
   /** From version 3 on: the learners' predictions, and digests of their runs. Only the server reads them. */
   readonly debriefing?: unknown
+  readonly assignments?: readonly Ledger[]
 }
 export interface ClassFilePerson {
   readonly id: string

@@ -29,6 +29,8 @@ export interface TaskResult {
   readonly evidence: readonly number[]
   /** Set if the task fails for another reason than at its first grading, which shows a wrong attempt without a check. */
   readonly changed?: true
+  /** Set in an exam. The other fields then say nothing about the verdict. */
+  readonly withheld?: true
   /** The verdict on an answer that was given after the task had passed. The task stays passed in any case. */
   readonly later?: { readonly status: TaskStatus; readonly code: string }
 }

@@ -21,6 +21,7 @@ import { nothingWithheld } from './debriefing/withheld.ts'
 import { createFeeds } from './feeds.ts'
 import { createForgetting } from './forget.ts'
 import { createLabTexts } from './hints.ts'
+import { createHomeworkBook } from './homework/book.ts'
 import { createJoining } from './joining.ts'
 import { createClassLabs } from './labs/index.ts'
 import { createOwnMachines } from './own-machines.ts'
@@ -71,6 +72,7 @@ export function createClassParts(options: ClassOptions): ClassParts {
     activity,
     consents,
     course,
+    homework: createHomeworkBook(store, classes),
     joinPage: `${origin}/join/`,
     progressOf: (person) => progressOf(person).read(),
     checkedOf: (person) => progressOf(person).checked(),

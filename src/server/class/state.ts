@@ -26,6 +26,7 @@ import type { Consents } from './consents.ts'
 import { currentTask } from './current-task.ts'
 import { dayOf, dayOfMember } from './days/index.ts'
 import type { LabTexts } from './hints.ts'
+import type { HomeworkBook } from './homework/book.ts'
 import { reportedRun } from './own-machines.ts'
 import type { ClassRecord, Member } from './records.ts'
 import { standingOf } from './standing.ts'
@@ -34,6 +35,7 @@ export interface ClassSources extends LabTexts {
   readonly book: ClassBook
   readonly activity: Activity
   readonly consents: Consents
+  readonly homework: HomeworkBook
   readonly course: readonly CourseLesson[]
   /** Address of the page to join, without the code. */
   readonly joinPage: string
@@ -112,6 +114,7 @@ export function seatState(sources: ClassSources, record: ClassRecord, member: Me
     flag: flagOf(book, member),
     place: member.flag ? waiting.indexOf(member.flag.at) + 1 : null,
     watchers: consents.of(member.id),
+    assignments: sources.homework.count(record.id),
   }
 }
 

@@ -7,6 +7,7 @@ import { progressFile, PROGRESS_FILE } from '../store/progress-file.ts'
 import { showCode } from './codes.ts'
 import { DAYS_FIELDS } from './days/input.ts'
 import { DEBRIEFING_FILE } from './debriefing/transfer.ts'
+import { areOfPeople, LEDGERS } from './homework/input.ts'
 import { cleanName } from './joining.ts'
 import { CLASS_LIMITS } from './limits.ts'
 import type { ClassRecord } from './records.ts'
@@ -86,11 +87,12 @@ const FILE: z.ZodType<ClassFile> = z.strictObject({
   }),
   roster: z.array(listed).max(CLASS_LIMITS.rosterPeople),
   debriefing: DEBRIEFING_FILE.optional(),
+  assignments: LEDGERS.optional(),
 })
 
 /** Everything that belongs to a class, except its log, its messages and its labs. */
 export function classFile(
-  { book, progressOf, checkedOf }: ClassSources,
+  { book, progressOf, checkedOf, homework }: ClassSources,
   record: ClassRecord,
   at: Date,
 ): ClassFile {
@@ -130,6 +132,7 @@ export function classFile(
     },
     people,
     roster,
+    assignments: homework.of(id),
   }
 }
 
@@ -146,7 +149,10 @@ export function parseClassFile(value: unknown): ClassFile {
       `The file has version ${head.data.version}; this halab reads versions up to ${VERSION}.`,
       { hint: 'Import it into the halab version that exported it, or update this halab.' },
     )
-  const parsed = FILE.safeParse(value)
+  const parsed = FILE.refine((file) => areOfPeople(file.assignments ?? [], file.people), {
+    path: ['assignments'],
+    error: 'has work of a person who is not in file.people',
+  }).safeParse(value)
   if (parsed.success) return parsed.data
   throw new HalabError('bad-class-file', `${firstMistake(parsed.error, 'file')}.`, {
     hint: 'Nothing was imported. Export the class again, or correct the file at that place.',

@@ -269,5 +269,31 @@ export const MIGRATIONS: readonly string[] = [
     option INTEGER NOT NULL,
     PRIMARY KEY (person, lesson, prediction)
   ) STRICT;
+  CREATE TABLE assignments (
+    class TEXT NOT NULL,
+    assignment INTEGER NOT NULL,
+    content TEXT NOT NULL,
+    PRIMARY KEY (class, assignment)
+  ) STRICT;
+  CREATE TABLE extensions (
+    class TEXT NOT NULL,
+    assignment INTEGER NOT NULL,
+    person TEXT NOT NULL,
+    content TEXT NOT NULL,
+    PRIMARY KEY (class, assignment, person)
+  ) STRICT;
+  CREATE TABLE hand_ins (
+    class TEXT NOT NULL,
+    assignment INTEGER NOT NULL,
+    person TEXT NOT NULL,
+    content TEXT NOT NULL
+  ) STRICT;
+  CREATE TABLE assigned_grades (
+    class TEXT NOT NULL,
+    person TEXT NOT NULL,
+    lab TEXT NOT NULL,
+    content TEXT NOT NULL,
+    PRIMARY KEY (person, lab)
+  ) STRICT;
   `,
 ]

@@ -7,6 +7,7 @@ import { timeButton } from './days/time-button.ts'
 import { classTimeWords } from './days/time-words.ts'
 import { debriefingLinks } from './debriefing/index.ts'
 import type { Desk } from './desk.ts'
+import { openAssignmentsDialog } from './homework/assignments-dialog.ts'
 import { lessonTitle } from './seats.ts'
 
 interface ClassHead {
@@ -40,6 +41,7 @@ export function classHead(desk: Desk, forPresenter: readonly HTMLElement[]): Cla
     { class: 'class-actions', role: 'group', 'aria-label': 'For everyone' },
     ...forPresenter,
     ...(leads ? [more.element, lead, message, lock] : []),
+    button('Assignments', 'btn', () => desk.run(() => openAssignmentsDialog(desk))),
     projector,
     ...debriefingLinks(desk),
     ...(leads ? [menu] : []),

@@ -8,6 +8,7 @@ import css from '../styles/seat.css?inline'
 import { adoptStyles } from '../elements/adopt-styles.ts'
 import { button, el, setAttributes, setText } from '../elements/dom.ts'
 import { errorBlock } from '../elements/error-block.ts'
+import { assignmentsLink } from '../homework/assignments-link.ts'
 import { followState } from '../lab-state/follow-state.ts'
 import { askForHelp } from './ask-for-help.ts'
 import { countdown } from './countdown.ts'
@@ -25,6 +26,7 @@ class ClassSeat extends HTMLElement {
   readonly #who = el('a', { class: 'seat-who', href: '/join/', hidden: true })
   readonly #time = el('span', { class: 'seat-time' })
   readonly #timer = countdown('seat-timer')
+  readonly #assignments = assignmentsLink()
   readonly #error = el('div', { class: 'seat-error', role: 'alert', hidden: true })
   readonly #help = askForHelp((action) => this.#act(action))
   readonly #notices = notices((action) => this.#act(action))
@@ -33,7 +35,7 @@ class ClassSeat extends HTMLElement {
     if (this.#abort) return
     this.#abort = new AbortController()
     const { signal } = this.#abort
-    this.append(this.#who, this.#timer.element, this.#time, this.#help.element, this.#notices.element, this.#error)
+    this.append(this.#who, this.#timer.element, this.#time, this.#assignments, this.#help.element, this.#notices.element, this.#error)
     void followState<SeatState>('/ws/seat', { state: (state) => this.#show(state) }, signal)
     joinDebriefing(signal)
     const clock = setInterval(() => this.#tick(), CLOCK_MS)
@@ -52,6 +54,7 @@ class ClassSeat extends HTMLElement {
     this.#who.title = `You are ${name}, seat ${seat}, in “${title}”`
     this.#who.replaceChildren(el('strong', {}, name), ' ', el('span', {}, title))
     this.#timer.show(state.timer)
+    this.#assignments.hidden = !state.assignments
     this.#help.render(state)
     this.#notices.render(state)
     this.#tick()

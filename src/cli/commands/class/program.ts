@@ -8,6 +8,7 @@ import { type AddCommand, adderTo, type End, HELP_COMMAND } from '../../parsing/
 import { positiveNumber, wholeNumber } from '../../parsing/arguments.ts'
 import { dailyHours, endTime, rosterColumns, seatNumbers, timerMinutes } from './arguments.ts'
 import { addDays } from './days-program.ts'
+import { addAssignmentCommands } from './homework/program.ts'
 import type { OpenOptions } from './open.ts'
 import { courseOption } from '../../parsing/course-option.ts'
 import { servedEngineOption } from '../../parsing/engine-option.ts'
@@ -53,6 +54,7 @@ export function addClassCommands(command: AddCommand, io: Io, end: End): void {
   addSeats(forClass(during), io, end)
   addLabs(during, io, end)
   addFiles(adderTo(parent, 'People and results:'), io, end)
+  addAssignmentCommands(adderTo(parent, 'People and results:'), forClass, io, end)
 }
 
 interface ForClass {

@@ -3,6 +3,7 @@ import type { CheckedScore, RosterPerson } from '../../../wire/class-api.ts'
 import type { GradebookResult } from '../../../wire/gradebook.ts'
 import { runPrefix } from '../../../wire/lab.ts'
 import type { LabProgress } from '../../../wire/server-api.ts'
+import { assignedLabs, resultsIn } from '../homework/results.ts'
 import type { ClassRecord, Member } from '../records.ts'
 import type { ClassSources } from '../state.ts'
 import { searchIn } from './search.ts'
@@ -14,12 +15,14 @@ export interface ClassSheet extends Sheet {
 
 /** The labs of the class, and one entry for each learner, in the order of their seats. */
 export function classSheet(
-  { book, course, progressOf, checkedOf, runsOf }: ClassSources,
+  { book, course, progressOf, checkedOf, runsOf, homework, now }: ClassSources,
   { id, lessons }: ClassRecord,
 ): ClassSheet {
   const roster = book.rosterSize(id) === null ? null : book.roster(id)
   const ofClass = course.filter((lesson) => lessons.length === 0 || lessons.includes(lesson.id))
-  const labs = [...new Set(ofClass.flatMap(({ lab }) => lab ?? []))]
+  const ledgers = homework.of(id)
+  const assigned = assignedLabs(ledgers)
+  const labs = [...new Set([...ofClass.flatMap(({ lab }) => lab ?? []), ...assigned])]
   const entries = book
     .learners(id)
     .toSorted((a, b) => (a.seat ?? 0) - (b.seat ?? 0))
@@ -31,7 +34,10 @@ export function classSheet(
       results: resultsOf(
         (member.report?.progress ?? progressOf(member.id)).labs,
         checkedOf(member.id),
-      ),
+      )
+        // For an assigned lab, only what was handed in counts.
+        .filter(({ lab }) => !assigned.includes(lab))
+        .concat(resultsIn(ledgers, member.id, now())),
     }))
   return { labs, roster, entries, absent: roster ? absentFrom(roster, entries) : [] }
 }
