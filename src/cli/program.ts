@@ -2,6 +2,7 @@
 import { Command, CommanderError } from 'commander'
 import packageFile from '../../package.json' with { type: 'json' }
 import { addAuthorCommands } from './commands/author/program.ts'
+import { addBackupCommands } from './commands/backup/program.ts'
 import { addCiCommands } from './commands/ci/program.ts'
 import { addClassCommands } from './commands/class/program.ts'
 import { addClusterCommands } from './commands/cluster/program.ts'
@@ -98,6 +99,7 @@ export function createProgram(argv: readonly string[], io: Io, end: End): Comman
   for (const add of [addGradeCommand, addCiCommands, addResultsCommands, addSendCommands])
     add(under('Grades:'), io, end)
   addMachineCommands(under('This machine:'), io, end)
+  addBackupCommands(under('This machine:'), io, end)
   addAuthorCommands(under('For authors of labs and lessons:'), io, end)
   addDeveloperCommands(under('For developers of halab:'), io, end)
   return program

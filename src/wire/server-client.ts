@@ -85,7 +85,7 @@ async function readServerFile(state: string): Promise<ServerFile | undefined> {
  * Whether the process exists and belongs to this user. A server that was killed leaves its file behind, and a program of
  * another user may have its port by now.
  */
-function isRunning(pid: number): boolean {
+export function isRunning(pid: number): boolean {
   try {
     return process.kill(pid, 0)
   } catch {

@@ -23,6 +23,7 @@ const USAGE_CODES: ReadonlySet<string> = new Set([
   'takes-node',
   'no-archive',
   'insecure-host',
+  'newer-backup',
   'newer-class-file',
   'no-class',
   'no-roster',
@@ -48,6 +49,9 @@ const NO_CODES: ReadonlySet<string> = new Set([
   'class-expired',
   'class-open',
   'labs-share-user',
+  'no-state',
+  'state-exists',
+  'server-running',
   'no-setup',
   'no-sudo',
 ])

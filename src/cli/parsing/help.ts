@@ -16,6 +16,8 @@ export const ARGUMENTS: Readonly<Record<string, string>> = {
   'debrief name': 'name of a run; `halab runs` lists them',
   address: 'address of the class’s server, or the link to join that the instructor shows',
   code: 'code of the class, or your return code; not needed if the address is the link to join',
+  'backup file': 'file to write, or - for standard output',
+  'restore file': 'file that `halab backup` has written, or - for standard input',
   lab: 'id of a lab; `halab labs` lists them',
   work: 'a script, a manifest, a recording, or a folder or zip file with one or many submissions',
   'new lab id': 'id of the new lab: lower-case letters, digits and dashes',

@@ -17,6 +17,8 @@ export const FILE_OPTIONS = {
   '--file': 'read',
   '--roster': 'read',
   '--secret-file': 'read',
+  '--tls-cert': 'read',
+  '--tls-key': 'read',
   'results export --from': 'read',
   '--csv': 'written',
   '--junit': 'written',
@@ -27,6 +29,8 @@ export const FILE_OPTIONS = {
  * @type {Readonly<Record<string, { use: Use, after: number }>>}
  */
 export const FILE_ARGUMENTS = {
+  backup: { use: 'written', after: 0 },
+  restore: { use: 'read', after: 0 },
   grade: { use: 'read', after: 1 },
   'class import': { use: 'read', after: 0 },
   'class roster': { use: 'read', after: 0 },
