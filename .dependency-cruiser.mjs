@@ -46,6 +46,8 @@ export const MAY_IMPORT = {
   ],
   'src/server': [
     'src/course/own/index.ts',
+    // `halab serve --lan` makes its certificate with the code that makes those of labs.
+    'src/lab/blueprint/certificates.ts',
     'src/lab/engines',
     'src/install/toolchain',
     'src/lab/terminal',
@@ -78,6 +80,8 @@ export const MAY_IMPORT = {
     'src/lab/terminal',
     'src/wire',
     'src/server/join/index.ts',
+    'src/launcher/lan-address.mjs',
+    'src/server/backup/index.ts',
     'src/install/setup/index.ts',
     'src/server/index.ts',
     // `halab results export --from` makes a gradebook without a server.

@@ -28,9 +28,11 @@ try {
   else {
     const { ensureContainer } = await import('./container/start.mjs')
     const { runInContainer } = await import('./container/run.mjs')
-    await ensureContainer(engine, line)
+    const { withLan } = await import('./container/lan.mjs')
+    const inside = withLan(line)
+    await ensureContainer(engine, line, inside.lan)
     rememberContainer(engine, line)
-    process.exitCode = await runInContainer(engine, line)
+    process.exitCode = await runInContainer(engine, inside.line)
   }
 } catch (error) {
   process.exitCode = report(error, words)

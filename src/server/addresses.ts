@@ -16,7 +16,7 @@ export interface Exposure {
   readonly addressOf: (request: IncomingMessage) => string
 }
 
-const peerOf = ({ socket }: IncomingMessage): string => socket.remoteAddress ?? ''
+export const peerOf = ({ socket }: IncomingMessage): string => socket.remoteAddress ?? ''
 
 /**
  * The client's address, which the proxy in front adds as the last entry. Earlier entries come from the client and prove
@@ -52,7 +52,7 @@ export function exposure(
   }
   if (host !== undefined && !LOOPBACK.has(host)) {
     throw new HalabError('insecure-host', `${host} can be reached by others, and there is no TLS`, {
-      hint: 'Leave out --host, or put a proxy with TLS in front and set HALAB_PUBLIC_ORIGIN to its https address.',
+      hint: 'For a class in one room, use --lan. Otherwise leave out --host, or put a proxy with TLS in front and set HALAB_PUBLIC_ORIGIN to its https address.',
     })
   }
   const hosts = host === undefined || host === 'localhost' ? ['127.0.0.1', '::1'] : [host]

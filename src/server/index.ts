@@ -10,10 +10,12 @@ import type { Progress } from '../wire/server-api.ts'
 import type { ServedEngine } from '../wire/server-client.ts'
 import { exposure } from './addresses.ts'
 import { createApp } from './app.ts'
+import { finishRestore } from './backup/finish.ts'
 import { responseHeaders } from './content-policy.ts'
 import type { ServerContext } from './context.ts'
 import { createDestinations } from './destinations/index.ts'
 import { followLabs } from './following/index.ts'
+import { openLan, plainRule, type LanOptions } from './lan/index.ts'
 import { pagesOf } from './lessons.ts'
 import { SERVER_LIMITS } from './limits.ts'
 import { listen, portsToTry } from './listen.ts'
@@ -46,6 +48,7 @@ import type { Runs } from './runs.ts'
 import { runsOfCluster } from './runs-of-cluster.ts'
 import { runsOfMachine } from './runs-of-machine.ts'
 
+export type { LanOptions } from './lan/index.ts'
 export type { OwnSeat } from './own-seat.ts'
 
 export interface ServerOptions {
@@ -55,6 +58,8 @@ export interface ServerOptions {
   readonly port?: number
   /** Https origin of a proxy in front, if others can reach the server. Default: $HALAB_PUBLIC_ORIGIN. */
   readonly publicOrigin?: string
+  /** Serves a room's network with TLS, without a proxy. `host` is then not used. */
+  readonly lan?: LanOptions
   /** The built site. Default: `dist` of the checkout. */
   readonly dist?: string
   /** Folder that contains `labs`. Default: the checkout. */
@@ -85,6 +90,8 @@ export interface RunningServer {
   readonly url: string
   readonly port: number
   readonly token: string
+  /** The SHA-256 fingerprint of the certificate, if browsers will warn about it. */
+  readonly fingerprint: string | undefined
   /** Every route and WebSocket with the rule that says who may use it, e.g. `GET /api/runs`: `anyone`. */
   readonly rules: ReadonlyMap<string, Access | undefined>
   /** Installs what the reader's first lab needs. Resolves when that has succeeded or failed; the page shows which. */
@@ -103,17 +110,18 @@ export async function poolSizeHere(): Promise<number> {
 
 /**
  * Starts the server, and resolves once it answers all requests. Throws `no-site`, `port-in-use`, `cannot-listen`,
- * `insecure-host`, `bad-max-classes`.
+ * `insecure-host`, `bad-max-classes`, and the errors of `openLan`.
  */
 export async function startServer(options: ServerOptions = {}): Promise<RunningServer> {
   const { host, onProgress, root = options.course ?? checkoutDir, state = stateDir() } = options
   const folder = options.course === checkoutDir ? undefined : options.course
   const dist = options.dist ?? join(checkoutDir, 'dist')
   const log = options.log ?? pino({ level: 'warn' }, errorOutput)
-  const { hosts, addresses, addressOf, secure, seesPeers } = exposure(
-    host,
-    options.publicOrigin ?? process.env['HALAB_PUBLIC_ORIGIN'],
-  )
+  finishRestore(state)
+  const publicOrigin = options.publicOrigin ?? process.env['HALAB_PUBLIC_ORIGIN']
+  const lan = options.lan && (await openLan(options.lan, state, publicOrigin))
+  const { hosts, addresses, addressOf, secure, seesPeers } =
+    lan?.exposure ?? exposure(host, publicOrigin)
   const maxClasses = maxClassesFrom(process.env['HALAB_LTI_MAX_CLASSES'])
   const closing = new AbortController()
   const hasClass = () => classParts.classes.openClasses().length > 0
@@ -140,7 +148,8 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
     ),
   )
   const ports = portsToTry(options.port)
-  const { servers, port, answerBy } = await listen(hosts, ports, seesPeers ? ownOnly : undefined)
+  const listening = await listen(hosts, ports, seesPeers ? ownOnly : undefined, lan?.createServer)
+  const { servers, port } = listening
 
   const warn = (error: unknown, what: string) => log.warn({ err: error }, what)
   const store = createStore(join(state, 'halab.sqlite'))
@@ -153,9 +162,12 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
     options.onNextLink?.(urlWith(next))
   })
   const ownerKey = createOwnerKey()
+  const plain = lan && plainRule(origin, ownerKey)
+  const answerBy: typeof listening.answerBy = (receive) =>
+    listening.answerBy(plain?.around(receive) ?? receive)
   const entrance = {
     port,
-    address: localAddress(servers[0]),
+    address: lan ? '127.0.0.1' : localAddress(servers[0]),
     key: ownerKey.secret,
     course: folder,
     engine,
@@ -189,6 +201,7 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
     store,
     course,
     origin,
+    fingerprint: lan?.fingerprint,
     sessions,
     sockets,
     runs,
@@ -260,7 +273,10 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
     const app = await createApp({ context, dist, pages, headers, log, servers, answerBy, onRoute })
     const upgrade = createUpgrade(context)
     for (const server of servers)
-      server.on('upgrade', (request, stream, head) => void upgrade(request, stream, head))
+      server.on('upgrade', (request, stream, head) => {
+        if (plain?.allows(request) === false) stream.destroy()
+        else void upgrade(request, stream, head)
+      })
     announce(token.current)
     const reporting = options.ownSeat?.follow(ownCourse(context))
     return {
@@ -268,6 +284,7 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
         return urlWith(token.current)
       },
       port,
+      fingerprint: lan?.fingerprint,
       rules,
       get token() {
         return token.current

@@ -29,18 +29,20 @@ export function portsToTry(wanted: number | undefined, env = process.env): reado
  * Listens on the first of `ports` that is free on all `hosts`. Requests wait until `answerBy` is called: a page that is still open from an
  * earlier server reconnects as soon as the port is open, which is before requests can be answered.
  * Throws `port-in-use`, and `cannot-listen` with the system's error. Connections that `admits` refuses are closed.
+ * `create` makes the server for each host.
  */
 export async function listen(
   hosts: readonly string[],
   ports: readonly number[],
   admits: (socket: Socket) => boolean = () => true,
+  create: (receive: RequestListener) => Server = createServer,
 ): Promise<Listening> {
   const answering = Promise.withResolvers<RequestListener>()
   const hold: RequestListener = (request, response) => {
     void answering.promise.then((receive) => receive(request, response))
   }
   for (const port of ports) {
-    const opened = await tryPort(hosts, port, hold, admits)
+    const opened = await tryPort(hosts, port, () => create(hold), admits)
     if (opened) return { ...opened, answerBy: answering.resolve }
   }
   if (ports.length === 1)
@@ -55,13 +57,13 @@ export async function listen(
 async function tryPort(
   hosts: readonly string[],
   wanted: number,
-  hold: RequestListener,
+  create: () => Server,
   admits: (socket: Socket) => boolean,
 ) {
   const servers: Server[] = []
   let port = wanted
   for (const host of hosts) {
-    const server = createServer(hold)
+    const server = create()
     server.prependListener('connection', (socket) => {
       if (!admits(socket)) socket.destroy()
     })

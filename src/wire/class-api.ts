@@ -182,6 +182,8 @@ export interface ClassState extends ClassTime {
   readonly code: string
   /** The address to join, with the code in its fragment. */
   readonly joinUrl: string
+  /** The SHA-256 fingerprint of the server's certificate, if browsers will warn about it: `3A:5F:…`. */
+  readonly fingerprint?: string
   readonly openedAt: string
   /** When names, answers and recorded runs of the class are deleted; null if no day has been chosen. */
   readonly forgetAt: string | null

@@ -21,7 +21,12 @@ import {
   STALL_TIMEOUT_MS,
 } from './limits.ts'
 
+/** Opens a connection to a server, and checks its certificate. */
+export type Connect = () => Promise<tls.TLSSocket>
+
 export interface DownloadOptions {
+  /** Replaces the proxy and the usual check of the certificate. */
+  readonly connect?: Connect
   readonly headers?: Readonly<Record<string, string>>
   readonly signal?: AbortSignal | undefined
   /** Called as data arrives. `have`: bytes on disk. `of`: the total, or null if the server does not report it. */
@@ -29,21 +34,31 @@ export interface DownloadOptions {
 }
 
 /**
- * HTTP clients, by their connection timeout. They are loaded only when something is downloaded, because loading them
+ * HTTP clients, by their connection timeout or their own way to connect. They are loaded only when something is downloaded, because loading them
  * takes longer than loading the rest of halab.
  */
-const clients = new Map<number, ReturnType<typeof loadClient>>()
+const clients = new Map<number | Connect, ReturnType<typeof loadClient>>()
 
-async function loadClient(timeout: number) {
-  const { EnvHttpProxyAgent, fetch } = await import('undici')
+async function loadClient(way: number | Connect) {
+  const { Agent, EnvHttpProxyAgent, fetch } = await import('undici')
   trustTheMachine()
-  const dispatcher = new EnvHttpProxyAgent({
-    connect: { timeout },
+  const settings = {
     // undici's window for HTTP/2 has 256 KiB, which allows only 3 MB/s if a round trip takes 80 ms.
     allowH2: false,
     headersTimeout: HEADERS_TIMEOUT_MS,
     bodyTimeout: STALL_TIMEOUT_MS,
-  })
+  }
+  const dispatcher =
+    typeof way === 'number'
+      ? new EnvHttpProxyAgent({ ...settings, connect: { timeout: way } })
+      : new Agent({
+          ...settings,
+          connect: (_, done) =>
+            void way().then(
+              (socket) => done(null, socket),
+              (error: Error) => done(error, null),
+            ),
+        })
   return (url: string, init: RequestInit): Promise<Response> => fetch(url, { ...init, dispatcher })
 }
 
@@ -84,7 +99,7 @@ export async function fetchText(url: string, signal?: AbortSignal): Promise<stri
 const ABSENT = new Set(['ENOTFOUND', 'ECONNREFUSED', 'ENETUNREACH', 'EHOSTUNREACH'])
 
 async function textOf(url: string, connectMs: number, signal?: AbortSignal): Promise<string> {
-  const response = await request(url, { connectMs }, signal)
+  const response = await request(url, { way: connectMs }, signal)
   if (response.status !== 200) throw refused(url, response.status)
   return await response.text().catch((error: unknown) => {
     throw unreachable(url, error)
@@ -148,10 +163,14 @@ async function continueDownload(
   url: string,
   part: string,
   have: number,
-  { headers: given, signal, onBytes }: DownloadOptions,
+  { headers: given, connect, signal, onBytes }: DownloadOptions,
 ): Promise<void> {
   const headers = { ...given, ...(have > 0 && { range: `bytes=${have}-` }) }
-  const response = await request(url, { headers, connectMs: PATIENT_CONNECT_TIMEOUT_MS }, signal)
+  const response = await request(
+    url,
+    { headers, way: connect ?? PATIENT_CONNECT_TIMEOUT_MS },
+    signal,
+  )
   // Status 416 means that `part` is already complete. Its checksum will show whether it is the right file.
   if (response.status === 416 && have > 0) return
   const resumes = response.status === 206 && startOf(response) === have
@@ -179,12 +198,12 @@ async function continueDownload(
 
 async function request(
   url: string,
-  { headers = {}, connectMs }: { headers?: Record<string, string>; connectMs: number },
+  { headers = {}, way }: { headers?: Record<string, string>; way: number | Connect },
   signal?: AbortSignal,
 ): Promise<Response> {
   try {
-    const client = clients.get(connectMs) ?? loadClient(connectMs)
-    clients.set(connectMs, client)
+    const client = clients.get(way) ?? loadClient(way)
+    clients.set(way, client)
     const fetch = await client
     return await fetch(url, { headers, ...(signal && { signal }) })
   } catch (error) {

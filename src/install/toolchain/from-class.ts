@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { errorBody, isHalabError } from '../../lib/errors.ts'
 import type { OfferedProgram } from '../../wire/class-api.ts'
 import type { Acquisition } from './acquisition.ts'
-import { downloadVerified, isUnreachable } from './download.ts'
+import { downloadVerified, isUnreachable, type Connect } from './download.ts'
 import { bytesReporter } from './from-download.ts'
 import { note, runStep } from './progress.ts'
 import { assetOf } from './publisher.ts'
@@ -21,6 +21,7 @@ export interface ProgramSource {
   request(name: string): {
     readonly url: string
     readonly headers: Readonly<Record<string, string>>
+    readonly connect?: Connect
   }
 }
 
@@ -40,14 +41,14 @@ export async function copyFromClass(
   for (const name of wanted) {
     const sha256 = expectedOf(name, offered, acquisition)
     if (sha256 === null) continue
-    const { url, headers } = source.request(
+    const { url, headers, connect } = source.request(
       uniqueName(upstreamOf(name, acquisition.upstreams), name),
     )
     const part = join(places.downloads, `${name}.copy.part`)
     try {
       await runStep(`copying ${name} from ${source.host}`, onProgress, async (say) => {
         const onBytes = bytesReporter([name], say)
-        await downloadVerified(url, part, sha256, { headers, signal, onBytes })
+        await downloadVerified(url, part, sha256, { headers, connect, signal, onBytes })
         await adopt(name, part, { from: 'class', source: url, sha256 })
       })
     } catch (error) {

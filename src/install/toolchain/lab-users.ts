@@ -94,7 +94,7 @@ export async function checkLabUsers(machine: Machine): Promise<Finding> {
 
 async function mappingHint({ container, read }: Machine, problem: string): Promise<string> {
   if (container === 'halab')
-    return 'The container needs two more capabilities: docker compose -f compose.yaml -f deploy/compose.class.yaml up. Without Compose, it gets them when `halab grade`, or `serve` with HALAB_PUBLIC_ORIGIN, is started while no other command or lab runs.'
+    return 'The container needs two more capabilities: docker compose -f compose.yaml -f deploy/compose.class.yaml up. Without Compose, it gets them when `halab grade`, or `serve` with --lan or HALAB_PUBLIC_ORIGIN, is started while no other command or lab runs.'
   if (/unrecognized option/.test(problem))
     return 'util-linux 2.38 or newer is needed: Debian 12 and Ubuntu 24.04 have it.'
   if (!/new[ug]idmap/.test(problem))

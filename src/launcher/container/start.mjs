@@ -13,7 +13,10 @@ import { LaunchError } from '../messages.mjs'
 import { findEngine } from './engine.mjs'
 import { ensureImage } from './image.mjs'
 
-/** @typedef {import('./engine.mjs').EngineName} EngineName */
+/**
+ * @typedef {import('./engine.mjs').EngineName} EngineName
+ * @typedef {import('../lan-address.mjs').LanAddress} LanAddress
+ */
 
 export const CONTAINER = process.env.HALAB_CONTAINER || 'halab'
 /** The words that run a step of `inside.sh`. */
@@ -27,14 +30,16 @@ const REMOVAL_SECONDS = 30
 /**
  * Throws `no-container-engine`, `no-image`, `port-in-use`, `container-failed`.
  * @param {EngineName} name @param {import('../command-line.mjs').CommandLine} line
+ * @param {LanAddress} [lan] where the port is published instead of loopback
  */
-export async function ensureContainer(name, { command, words }) {
+export async function ensureContainer(name, { command, words }, lan) {
   const wanted = Number(optionValue(words, '--port')) || Number(process.env.HALAB_PORT) || undefined
   const serves = command === 'serve' || command === 'join'
   const running = await look(name)
   // Only a class has a public address. Its labs, and those that run submitted scripts, get users of their own.
   const separatesLabs =
     Boolean(process.env.HALAB_PUBLIC_ORIGIN) ||
+    lan !== undefined ||
     (command === 'grade' && !words.includes('--shared-user'))
   // These commands replace an idle container, which may have an older image or other options.
   if (running && !((serves || command === 'grade') && running.isIdle)) {
@@ -55,12 +60,13 @@ export async function ensureContainer(name, { command, words }) {
   const image = await ensureImage(name)
   if (running) await removeIfIdle(name)
   await removeStopped(name)
-  await startContainer(engine, image, { separatesLabs, port: wanted ?? (await freePort()) })
+  const port = wanted ?? (await freePort(lan?.listen))
+  await startContainer(engine, image, { separatesLabs, port, lan })
 }
 
 /**
  * @param {import('./engine.mjs').Engine} engine @param {string} image
- * @param {{ separatesLabs: boolean, port: number }} settings
+ * @param {{ separatesLabs: boolean, port: number, lan?: LanAddress }} settings
  */
 async function startContainer(engine, image, settings) {
   const { name } = engine
@@ -92,9 +98,9 @@ async function startContainer(engine, image, settings) {
 
 /**
  * The same options as compose.yaml has.
- * @param {{ isPodman: boolean, seccomp?: string, separatesLabs: boolean, port: number }} settings
+ * @param {{ isPodman: boolean, seccomp?: string, separatesLabs: boolean, port: number, lan?: LanAddress }} settings
  */
-export function runOptions({ isPodman, seccomp = SECCOMP, separatesLabs, port }) {
+export function runOptions({ isPodman, seccomp = SECCOMP, separatesLabs, port, lan }) {
   const unconfined = [`seccomp=${seccomp}`, isPodman ? 'unmask=ALL' : 'systempaths=unconfined']
   const capabilities = separatesLabs ? ['SETUID', 'SETGID'] : []
   return [
@@ -105,7 +111,9 @@ export function runOptions({ isPodman, seccomp = SECCOMP, separatesLabs, port })
     ),
     // A lab has several hundred threads, and Podman allows 2048 by default.
     '--pids-limit=-1',
-    ...[`--publish=127.0.0.1:${port}:${port}`, `--env=HALAB_PORT=${port}`],
+    ...[`--publish=${lan?.listen ?? '127.0.0.1'}:${port}:${port}`, `--env=HALAB_PORT=${port}`],
+    // With this variable, every server in the container has TLS, also one that is started later without --lan.
+    ...(lan ? [`--env=HALAB_LAN=${lan.name}`] : []),
     `--volume=${CONTAINER}-state:/var/lib/halab`,
   ]
 }
@@ -139,16 +147,16 @@ async function removeStopped(engine) {
   }
 }
 
-async function freePort() {
-  for (const port of PORTS) if (await isFree(port)) return port
+async function freePort(host = '127.0.0.1') {
+  for (const port of PORTS) if (await isFree(host, port)) return port
   const message = `Ports ${PORTS[0]} to ${PORTS.at(-1)} are all in use`
   throw new LaunchError('port-in-use', message, 'Choose another port with --port.')
 }
 
-/** @param {number} port @returns {Promise<boolean>} */
-function isFree(port) {
+/** @param {string} host @param {number} port @returns {Promise<boolean>} */
+function isFree(host, port) {
   return new Promise((resolve) => {
     const server = createServer().once('error', () => resolve(false))
-    server.listen({ port, host: '127.0.0.1' }, () => server.close(() => resolve(true)))
+    server.listen({ port, host }, () => server.close(() => resolve(true)))
   })
 }

@@ -30,6 +30,7 @@ interface ClassOptions {
   readonly course: readonly CourseLesson[]
   /** The server's address, as browsers see it. */
   readonly origin: string
+  readonly fingerprint?: string
   readonly sessions: Sessions
   readonly sockets: Sockets
   readonly runs: Runs
@@ -69,6 +70,7 @@ export function createClassParts(options: ClassOptions): ClassParts {
     consents,
     course,
     joinPage: `${origin}/join/`,
+    fingerprint: options.fingerprint,
     progressOf: (person) => progressOf(person).read(),
     checkedOf: (person) => progressOf(person).checked(),
     progressIn: createClassProgress(store, (error) =>

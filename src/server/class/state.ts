@@ -34,6 +34,7 @@ export interface ClassSources {
   readonly course: readonly CourseLesson[]
   /** Address of the page to join, without the code. */
   readonly joinPage: string
+  readonly fingerprint?: string
   readonly progressOf: (person: string) => Progress
   readonly checkedOf: (person: string) => readonly CheckedScore[]
   /** Reads what the class view shows of all learners' progress. */
@@ -69,6 +70,7 @@ export function classState(sources: ClassSources, record: ClassRecord, viewer: P
     ...(record.isLms && { isLms: true }),
     code: showCode(record.code),
     joinUrl: `${joinPage}#${showCode(record.code)}`,
+    fingerprint: sources.fingerprint,
     message: isOver(message?.until ?? null, sources.now()) ? null : message,
     seats,
     reasons: reasonsOf(sources, seats),

@@ -1,14 +1,19 @@
 /** Sends requests to the server of a class, and opens WebSockets there, as a page of that server does. */
 import { Agent as HttpAgent, request as httpRequest, type IncomingMessage } from 'node:http'
 import { Agent as HttpsAgent, request as httpsRequest } from 'node:https'
+import type { TLSSocket } from 'node:tls'
 import { WebSocket } from 'ws'
 import { errorIn, HalabError, isHalabError } from '../../lib/errors.ts'
 import { trustTheMachine } from '../../install/toolchain/index.ts'
 import { JOIN_LIMITS } from './limits.ts'
+import { connectPinned, pinnedAgent, type Pin } from './pin.ts'
 import { unreachable } from './unreachable.ts'
 
 export interface ClassClient {
   readonly origin: string
+  /** Both are set if the server's certificate is pinned. Every connection must then be made with `connect`. */
+  readonly fingerprint?: string
+  readonly connect?: () => Promise<TLSSocket>
   /** The Cookie header of the seat's session; empty before joining. */
   cookie: string
   /**
@@ -19,15 +24,19 @@ export interface ClassClient {
   socket(path: string): WebSocket
 }
 
-export function createClassClient(origin: string, cookie = ''): ClassClient {
+export function createClassClient(origin: string, cookie = '', pin?: Pin): ClassClient {
   const isSecure = origin.startsWith('https:')
   if (isSecure) trustTheMachine()
   // Schools have proxies. A server on this machine is never behind one.
-  const agent = isSecure ? new HttpsAgent({ proxyEnv: process.env }) : new HttpAgent()
+  const usual = isSecure ? new HttpsAgent({ proxyEnv: process.env }) : new HttpAgent()
+  const connect = pin && (() => connectPinned(origin, pin))
+  const agent = connect ? pinnedAgent(connect) : usual
   const send = isSecure ? httpsRequest : httpRequest
 
   const client: ClassClient = {
     origin,
+    fingerprint: pin?.fingerprint,
+    connect,
     cookie,
     async request<T>(
       method: string,
@@ -82,6 +91,8 @@ export function isTemporary(error: unknown): boolean {
 }
 const TEMPORARY = new Set([
   ...['class-offline', 'internal', 'too-many', 'too-many-sockets', 'progress-unavailable'],
+  // Another machine may have the address for a while. What waits for the class must not be lost meanwhile.
+  'other-certificate',
 ])
 
 async function readAll(answer: IncomingMessage): Promise<string> {

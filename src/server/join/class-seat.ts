@@ -122,6 +122,7 @@ export function createClassSeat({ client, keeper, onNews, warn }: SeatOptions): 
     received = null
     keeper.save({
       origin: client.origin,
+      fingerprint: client.fingerprint,
       code: body.code,
       cookie: client.cookie,
       person: joined.person,
@@ -141,6 +142,7 @@ export function createClassSeat({ client, keeper, onNews, warn }: SeatOptions): 
         return true
       } catch (error) {
         if (isHalabError(error) && error.code === 'bad-code') return false
+        if (isHalabError(error) && error.code === 'other-certificate') throw error
         if (isTemporary(error)) return true
         throw error
       }
@@ -158,6 +160,7 @@ export function createClassSeat({ client, keeper, onNews, warn }: SeatOptions): 
       request: (name) => ({
         url: `${client.origin}/api/programs/${name}`,
         headers: { cookie: client.cookie },
+        connect: client.connect,
       }),
     },
     info: () => client.request('GET', '/api/join'),

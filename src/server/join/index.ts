@@ -8,6 +8,7 @@ import { CLASS_INPUT } from '../../wire/class-limits.ts'
 import type { ClassAddress } from './address.ts'
 import { createClassClient } from './class-client.ts'
 import { createClassSeat, type SeatNews } from './class-seat.ts'
+import { offeredFingerprint } from './pin.ts'
 import { createSeatKeeper } from './seat-file.ts'
 
 export { readAddress, type ClassAddress } from './address.ts'
@@ -20,6 +21,8 @@ interface SeatRequest {
   readonly identifier?: string | undefined
   /** Asks the learner for what is missing. Throws if nobody can answer. */
   readonly ask: (what: 'name' | 'identifier') => Promise<string>
+  /** Asks the learner whether the projector shows this fingerprint. Throws if not. By default, it is refused. */
+  readonly confirm?: (fingerprint: string) => Promise<void>
   readonly onNews: (news: SeatNews) => void
   readonly warn: (message: string) => void
 }
@@ -32,18 +35,42 @@ export interface OpenSeat {
 
 /**
  * Joins the class, or continues the seat that this machine has there. Throws `no-code`, `class-closed`, `server-too-old`,
- * the errors of `unreachable`, and those with which the class's server refuses a learner.
+ * `other-certificate`, the errors of `unreachable`, and those with which the class's server refuses a learner.
  */
 export async function openSeat(wanted: SeatRequest): Promise<OpenSeat> {
+  const { address, confirm } = wanted
+  try {
+    return await takeSeat(wanted)
+  } catch (error) {
+    if (!confirm || !isHalabError(error) || error.code !== 'bad-certificate') throw error
+    const fingerprint = await offeredFingerprint(address.origin)
+    if (fingerprint === undefined) throw error
+    await confirm(fingerprint)
+    return takeSeat({ ...wanted, address: { ...address, fingerprint } })
+  }
+}
+
+async function takeSeat(wanted: SeatRequest): Promise<OpenSeat> {
   const { address, stateDir, name, onNews, warn } = wanted
   const { origin, code } = address
   const keeper = createSeatKeeper(stateDir)
   const known = keeper.seat
   const codes = [known?.code, known?.returnCode.replaceAll('-', '')]
   const isKnown = known?.origin === origin && (code === null || codes.includes(code))
-  const client = createClassClient(origin, isKnown ? known.cookie : '')
+  const fingerprint =
+    address.fingerprint ?? (known?.origin === origin ? known.fingerprint : undefined)
+  /** While the course runs, the learner is told once. Before, the command itself fails. */
+  let mustTell = false
+  const onOther = ({ message, hint }: HalabError) => {
+    if (mustTell) warn(`${message}. ${hint}`)
+    mustTell = false
+  }
+  const pin = fingerprint === undefined ? undefined : { fingerprint, onOther }
+  const client = createClassClient(origin, isKnown ? known.cookie : '', pin)
   const seat = createClassSeat({ client, keeper, onNews, warn })
   if (isKnown && (await seat.resume())) {
+    if (fingerprint !== known.fingerprint) keeper.change({ fingerprint })
+    mustTell = true
     if (name !== undefined && name !== seat.person?.name) await seat.change({ kind: 'name', name })
     return { seat, joined: null }
   }
@@ -51,7 +78,9 @@ export async function openSeat(wanted: SeatRequest): Promise<OpenSeat> {
     throw new HalabError('no-code', `To join the class at ${origin}, its code is needed`, {
       hint: 'The instructor shows it: halab join ADDRESS BCDF-GHJK',
     })
-  return { seat, joined: await enter(seat, code, wanted) }
+  const joined = await enter(seat, code, wanted)
+  mustTell = true
+  return { seat, joined }
 }
 
 async function enter(seat: OwnSeat, code: string, wanted: SeatRequest): Promise<Joined> {

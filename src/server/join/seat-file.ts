@@ -11,6 +11,8 @@ import type { PersonSummary } from '../../wire/person.ts'
 
 export interface SeatFile {
   readonly origin: string
+  /** Of the only certificate that the server may show; absent if an authority has signed it. */
+  readonly fingerprint?: string
   /** The code with which the learner has come: that of the class, or a return code. */
   readonly code: string
   /** The Cookie header of the session. */

@@ -12,7 +12,7 @@ export function unreachable(origin: string, cause: unknown): HalabError {
     })
   if (CERTIFICATE.test(code))
     return new HalabError('bad-certificate', `${host} has no valid certificate (${code})`, {
-      hint: 'Tell the instructor. If your network inspects TLS, set NODE_EXTRA_CA_CERTS to the file with its certificate.',
+      hint: 'If the projector shows a fingerprint, add it with --fingerprint. Otherwise tell the instructor. If your network inspects TLS, set NODE_EXTRA_CA_CERTS to the file with its certificate.',
       cause,
     })
   const why = REASONS[code] ?? (code || (cause as Error).message)

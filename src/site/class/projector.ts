@@ -6,6 +6,7 @@ import type { ClassState } from '../../wire/class-api.ts'
 import { clockWords, minutesUntil, spanWords } from '../../lib/words.ts'
 import { button, el, setText } from '../elements/dom.ts'
 import type { CourseOutline } from '../progress/outline.ts'
+import { joinNote } from './lan/join-note.ts'
 import { qrCode } from './qr-code.ts'
 import { doneWithLesson, lessonTitle, waitingForHelp } from './seats.ts'
 
@@ -32,6 +33,7 @@ export function projector(course: CourseOutline): Projector {
     code,
   )
   const closed = el('p', { class: 'projector-closed' })
+  const note = joinNote()
   let drawn = ''
 
   return {
@@ -57,6 +59,7 @@ export function projector(course: CourseOutline): Projector {
           el('div', {}, el('dt', {}, 'Time left'), facts.time),
           el('div', {}, el('dt', {}, 'Waiting for help'), facts.queue),
         ),
+        note.element,
       ),
     ),
     show(state) {
@@ -73,6 +76,7 @@ export function projector(course: CourseOutline): Projector {
       const isOpen = closedAt === null && !isLocked && !state.isLms
       join.hidden = picture.hidden = !isOpen
       closed.hidden = isOpen
+      note.show(isOpen ? state : null)
       const way = isLocked ? 'New learners cannot join any more.' : 'Open the lab from your course.'
       setText(closed, closedAt === null ? way : 'The class has ended.')
       setText(address, joinUrl.replace(/^https?:\/\//, '').replace(/\/?#.*$/, ''))

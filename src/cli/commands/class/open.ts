@@ -3,6 +3,7 @@ import { manualPage } from '../../../lib/manual.ts'
 import { HalabError, isHalabError } from '../../../lib/errors.ts'
 import { checkoutDir } from '../../../lib/paths.ts'
 import type { OpenedClass, OpenRequest, RosterPreview } from '../../../wire/class-api.ts'
+import { pinnedLink } from '../../../wire/fingerprint.ts'
 import { connectServer, type ServedEngine } from '../../../wire/server-client.ts'
 import type { ForCourse } from '../../parsing/course-option.ts'
 import { EXIT } from '../../exit.ts'
@@ -111,6 +112,16 @@ function show(state: OpenedClass, io: Io): void {
   print(io, `  Address  ${bold(page)}\n  Code     ${bold(code)}\n`)
   const picture = qrCode(joinUrl, io.stdout)
   if (picture !== null) print(io, `${picture}\n`)
+  if (state.fingerprint) {
+    print(
+      io,
+      `Browsers will warn about the certificate. Its fingerprint is\n  ${state.fingerprint}`,
+    )
+    print(
+      io,
+      `With labs on their own laptops, learners run\n  halab join '${pinnedLink(joinUrl, state.fingerprint)}'\n`,
+    )
+  }
   if (page.startsWith('http:')) note(io, ONLY_HERE)
   for (const { message, hint } of state.warnings ?? [])
     note(io, `${paint(io.stderr, 'yellow', 'Warning:')} ${message}.\n  ${hint}`)
@@ -118,6 +129,6 @@ function show(state: OpenedClass, io: Io): void {
 }
 
 const ONLY_HERE = `Only browsers on this machine can open this address. To let learners in from their own machines,
-put a proxy with TLS in front of the server, and start the server with the address of the proxy:
+start the server with --lan. Or put a proxy with TLS in front of it, and name the proxy:
   HALAB_PUBLIC_ORIGIN=https://course.example.org halab serve
 See ${manualPage('teaching')}.`

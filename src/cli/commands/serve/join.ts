@@ -5,7 +5,9 @@ import { stateDir } from '../../../lib/paths.ts'
 import { ensureSystemPackages, progressPrinter } from '../../../install/toolchain/index.ts'
 import type { ForCourse } from '../../parsing/course-option.ts'
 import { type Io, note, paint } from '../../output/io.ts'
+import { answer } from '../../output/ask.ts'
 import { labsHere } from './labs-here.ts'
+import { refuseLanContainer } from './lan.ts'
 import { oneLine } from '../class/words.ts'
 import { serve } from './serve.ts'
 
@@ -14,13 +16,15 @@ export interface JoinOptions extends ForCourse {
   readonly code?: string | undefined
   readonly name?: string
   readonly identifier?: string
+  readonly fingerprint?: string
   readonly port?: number
   readonly pool?: number
 }
 
 /** Takes part in a class with labs on this machine: joins it, and serves the course until `signal` aborts. */
 export async function join(options: JoinOptions, io: Io, signal: AbortSignal): Promise<number> {
-  const address = readAddress(options.address, options.code)
+  refuseLanContainer()
+  const address = readAddress(options.address, options.code, options.fingerprint)
   const { origin, code } = address
   // Without these packages, no lab can run here. `labsHere` reports it.
   if (process.platform === 'linux')
@@ -37,6 +41,7 @@ export async function join(options: JoinOptions, io: Io, signal: AbortSignal): P
     name: options.name,
     identifier: options.identifier,
     ask: (what) => ask(what, io, signal),
+    confirm: (fingerprint) => confirm(fingerprint, io, signal),
     onNews: (news) => note(io, NEWS[news]),
     warn: (message) => note(io, oneLine(message)),
   })
@@ -70,6 +75,20 @@ const NEWS: Readonly<Record<SeatNews, string>> = {
   back: 'The class answers again.',
   ended: 'The class has ended. Your course and its labs continue on this machine.',
   gone: 'The class does not know this seat any more. Your course continues on this machine.',
+}
+
+async function confirm(fingerprint: string, io: Io, signal: AbortSignal): Promise<void> {
+  const message = 'The server has made its own certificate'
+  if (!io.stdin.isTTY || io.json)
+    throw new HalabError('bad-certificate', message, {
+      hint: `Its fingerprint is ${fingerprint}. If the projector shows the same, add --fingerprint with that value.`,
+    })
+  const halves = fingerprint.replaceAll(':', ' ').replace(/^(.{47}) /, '$1\n  ')
+  note(io, `${message}. Its fingerprint is\n  ${halves}`)
+  if (/^y(es)?$/.test(await answer('Does the projector show the same? [y/N] ', io, signal))) return
+  throw new HalabError('bad-certificate', 'The certificate was not accepted, so nothing was sent', {
+    hint: 'Check the address. If it is right and the fingerprints differ, tell the instructor.',
+  })
 }
 
 const QUESTIONS = {

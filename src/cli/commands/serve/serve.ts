@@ -3,7 +3,7 @@ import { support } from '../../../lab/engines/namespaces/support.ts'
 import { support as clusterSupport } from '../../../lab/engines/pods/cluster.ts'
 import type { ErrorBody } from '../../../lib/errors.ts'
 import { isInContainer } from '../../../lib/paths.ts'
-import { poolSizeHere, startServer, type OwnSeat } from '../../../server/index.ts'
+import { poolSizeHere, startServer, type LanOptions, type OwnSeat } from '../../../server/index.ts'
 import { note as report, progressPrinter } from '../../../install/toolchain/index.ts'
 import { connectServer, type ServedEngine } from '../../../wire/server-client.ts'
 import type { ForCourse } from '../../parsing/course-option.ts'
@@ -15,6 +15,7 @@ import { ensureSite } from './site-build.ts'
 export interface ServeOptions extends ForCourse {
   readonly host?: string
   readonly port?: number
+  readonly lan?: LanOptions
   readonly engine?: ServedEngine
   /** Number of labs to start in advance. If absent, one lab is started if there is enough memory for it. */
   readonly pool?: number
@@ -51,8 +52,14 @@ export async function serve(
     ...(!io.json && { onNextLink }),
   })
   if (io.json) {
-    const { url, port } = server
-    printJson(io, { url, port, pid: process.pid, ...(ownSeat && { person: ownSeat.person }) })
+    const { url, port, fingerprint } = server
+    printJson(io, {
+      url,
+      port,
+      pid: process.pid,
+      fingerprint,
+      ...(ownSeat && { person: ownSeat.person }),
+    })
   } else {
     if (problem)
       note(
@@ -60,6 +67,11 @@ export async function serve(
         `Labs cannot start${isInCluster ? '' : ' here'}: ${problem.message}\n  ${problem.hint ?? ''}`,
       )
     print(io, `The course is at ${paint(io.stdout, 'bold', server.url)}`)
+    if (server.fingerprint)
+      note(
+        io,
+        `Browsers will warn about the server’s certificate. Continue if they show this SHA-256 fingerprint:\n  ${server.fingerprint}`,
+      )
     dim(
       isInContainer()
         ? 'Ctrl-C stops the server. Labs end when the container stops; your progress is kept.'

@@ -48,10 +48,10 @@ export function limitsCheck(
   if (memory || cpu || isRoot)
     return note(
       `${found}, because halab’s control group lacks a controller`,
-      `Run the server as a system service with Delegate=yes; ${manualPage('linux')} has the unit. If that does not help, the kernel has turned the controller off.`,
+      `Run the server as a system service with Delegate=yes; ${manualPage('service')} has the unit. If that does not help, the kernel has turned the controller off.`,
     )
   return note(
     `${found}, because no control group is delegated to halab`,
-    `Start the server with \`${DELEGATED}\`, or as a service with Delegate=yes; ${manualPage('linux')} has the unit.`,
+    `Start the server with \`${DELEGATED}\`, or as a service with Delegate=yes; ${manualPage('service')} has the unit.`,
   )
 }

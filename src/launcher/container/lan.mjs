@@ -1,0 +1,22 @@
+// @ts-check
+/** `serve --lan` in the container: the port is published on the address of this machine, which the container is told. */
+import { optionValue } from '../command-line.mjs'
+import { lanAddress } from '../lan-address.mjs'
+
+/**
+ * Returns the address, and the command line with that address in the place of the user's choice. Throws `usage`.
+ * @param {import('../command-line.mjs').CommandLine} line
+ */
+export function withLan(line) {
+  const { words, command, isHelp } = line
+  const at = words.findLastIndex((word) => /^--lan(=|$)/.test(word))
+  const tlsCert = optionValue(words, '--tls-cert')
+  const ofEnv = process.env.HALAB_LAN || undefined
+  if (command !== 'serve' || isHelp || (at < 0 && !tlsCert && !ofEnv)) return { line }
+  const value = optionValue(words, '--lan')
+  const given = value?.startsWith('-') ? undefined : value
+  const lan = lanAddress({ lan: given || ofEnv, host: optionValue(words, '--host'), tlsCert })
+  const valueAt = words[at] === '--lan' && given !== undefined ? at + 1 : at
+  const others = words.filter((_, index) => index !== at && index !== valueAt)
+  return { line: { ...line, words: [...others, `--lan=${lan.name}`] }, lan }
+}
