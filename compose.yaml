@@ -24,6 +24,9 @@ services:
       HALAB_MAX_LABS:
       HALAB_PROXY_MODE:
       TZ:
+    healthcheck:
+      test: [CMD, curl, -fsS, --noproxy, '*', 'http://127.0.0.1:${HALAB_PORT:-4321}/healthz']
+      start_period: 1m
     volumes:
       - state:/var/lib/halab
 
