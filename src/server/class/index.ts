@@ -34,6 +34,7 @@ interface ClassOptions {
   readonly course: readonly CourseLesson[]
   /** The server's address, as browsers see it. */
   readonly origin: string
+  readonly fingerprint?: string
   readonly sessions: Sessions
   readonly sockets: Sockets
   readonly runs: Runs
@@ -74,6 +75,7 @@ export function createClassParts(options: ClassOptions): ClassParts {
     course,
     homework: createHomeworkBook(store, classes),
     joinPage: `${origin}/join/`,
+    fingerprint: options.fingerprint,
     progressOf: (person) => progressOf(person).read(),
     checkedOf: (person) => progressOf(person).checked(),
     progressIn: createClassProgress(store, (error) =>

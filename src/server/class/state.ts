@@ -39,6 +39,7 @@ export interface ClassSources extends LabTexts {
   readonly course: readonly CourseLesson[]
   /** Address of the page to join, without the code. */
   readonly joinPage: string
+  readonly fingerprint?: string
   readonly progressOf: (person: string) => Progress
   readonly checkedOf: (person: string) => readonly CheckedScore[]
   /** Reads what the class view shows of all learners' progress. */
@@ -77,6 +78,7 @@ export function classState(sources: ClassSources, record: ClassRecord, viewer: P
     ...dayOf(record, sources.now()),
     code: showCode(record.code),
     joinUrl: `${joinPage}#${showCode(record.code)}`,
+    fingerprint: sources.fingerprint,
     message: isOver(message?.until ?? null, sources.now()) ? null : message,
     timer: timerOf(record, sources.now()),
     agenda: agendaOf(record, sources.course),

@@ -123,6 +123,7 @@ export function createClassSeat({ client, keeper, onNews, warn }: SeatOptions): 
     received = null
     keeper.save({
       origin: client.origin,
+      fingerprint: client.fingerprint,
       code: body.code,
       cookie: client.cookie,
       person: joined.person,
@@ -142,6 +143,7 @@ export function createClassSeat({ client, keeper, onNews, warn }: SeatOptions): 
         return true
       } catch (error) {
         if (isHalabError(error) && error.code === 'bad-code') return false
+        if (isHalabError(error) && error.code === 'other-certificate') throw error
         if (isTemporary(error)) return true
         throw error
       }
@@ -159,6 +161,7 @@ export function createClassSeat({ client, keeper, onNews, warn }: SeatOptions): 
       request: (name) => ({
         url: `${client.origin}/api/programs/${name}`,
         headers: { cookie: client.cookie },
+        connect: client.connect,
       }),
     },
     info: () => client.request('GET', '/api/join'),

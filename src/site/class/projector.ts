@@ -7,6 +7,7 @@ import { clockWords, minutesUntil, spanWords } from '../../lib/words.ts'
 import { button, el, setText } from '../elements/dom.ts'
 import type { CourseOutline } from '../progress/outline.ts'
 import { countdown } from '../seat/countdown.ts'
+import { joinNote } from './lan/join-note.ts'
 import { qrCode } from './qr-code.ts'
 import { doneWithLesson, lessonTitle, waitingForHelp } from './seats.ts'
 
@@ -35,6 +36,7 @@ export function projector(course: CourseOutline): Projector {
   )
   const timeName = el('dt')
   const closed = el('p', { class: 'projector-closed' })
+  const note = joinNote()
   let drawn = ''
 
   return {
@@ -62,6 +64,7 @@ export function projector(course: CourseOutline): Projector {
           el('div', {}, timeName, facts.time),
           el('div', {}, el('dt', {}, 'Waiting for help'), facts.queue),
         ),
+        note.element,
       ),
     ),
     show(state) {
@@ -81,6 +84,7 @@ export function projector(course: CourseOutline): Projector {
       const isOpen = closedAt === null && !isLocked && !state.isLms
       join.hidden = picture.hidden = !isOpen
       closed.hidden = isOpen
+      note.show(isOpen ? state : null)
       const way = isLocked ? 'New learners cannot join any more.' : 'Open the lab from your course.'
       setText(closed, closedAt === null ? way : 'The class has ended.')
       setText(address, joinUrl.replace(/^https?:\/\//, '').replace(/\/?#.*$/, ''))
