@@ -9,6 +9,7 @@ import { didYouMean } from '../lib/nearest.ts'
 import { type AgentClient, agentClient } from '../wire/agent-client.ts'
 import type { EvidenceKind } from '../wire/evidence.ts'
 import { FAULTS } from '../wire/faults.ts'
+import { fromSeat, readSeat, SEAT_VARIABLE } from '../wire/seats.ts'
 import { LAB_HELP } from './commands/lab/lab-help.ts'
 import { endWith } from './end.ts'
 import { EXIT } from './exit.ts'
@@ -55,7 +56,8 @@ export async function lab(
         hint: 'Outside of a lab, use `halab COMMAND NAME …`.',
       })
     }
-    return await runVerb(words.verb, words, agentClient(socketPath, 'lab'), io)
+    const agent = fromSeat(agentClient(socketPath, 'lab'), readSeat(process.env[SEAT_VARIABLE]))
+    return await runVerb(words.verb, words, agent, io)
   } catch (error) {
     return reportFailure(error, io, 'lab')
   }

@@ -43,7 +43,7 @@ export interface GradingSession {
    * Records an answer, grades the task, and counts an attempt if the answer was understood. Throws `unknown-task`,
    * `not-a-question`, `lab-not-ready`, `bad-answer`.
    */
-  answer(task: string, value: string): Promise<TaskResult>
+  answer(task: string, value: string, seat?: number): Promise<TaskResult>
   /** The next hint for the task's present reason code. Throws `unknown-task`, `already-passed`, `no-hint`. */
   hint(task: string): Hint
   /** The results of the last grading. */
@@ -222,7 +222,7 @@ export function createGradingSession(options: GradingSessionOptions): GradingSes
         return gradeNow(named)
       })
     },
-    async answer(id, value) {
+    async answer(id, value, seat) {
       const state = stateOf(id)
       const task = spec.tasks.find((each) => each.id === id)
       if (task?.kind !== 'question') {
@@ -245,7 +245,7 @@ export function createGradingSession(options: GradingSessionOptions): GradingSes
       // Check this before the answer is recorded, because an automatic check may grade the answer immediately after
       // that.
       const isLater = hasPassed(id)
-      record({ kind: 'answer', task: id, value: value.trim() })
+      record({ kind: 'answer', task: id, value: value.trim(), ...(seat && { seat }) })
       return inTurn(async () => {
         await gradeNow([id])
         if (isLater) return { ...resultOf(task), ...afterPass(state.latest) }

@@ -24,6 +24,8 @@
  *   WS   /v1/terminals/ID              lab-term.v1 (header x-halab-role: learner|instructor|viewer)
  *   WS   /v1/exec                      one text frame ExecRequest, then see ExecEnd
  *
+ * In a team's lab, the body of a POST also has `seat`: the member from whom it comes (`seats.ts`).
+ *
  * Errors: 4xx/5xx with `{error: ErrorBody}`. A client sends its name in the header `x-halab-client` (`page`, `cli`,
  * `lab`, `gate`): requests with such a name count as use of the lab, which keeps it from pausing automatically. A
  * paused lab only answers requests about what has happened so far. It refuses all others with `lab-paused` until it

@@ -42,7 +42,13 @@ export type Observation =
 
 export type Actor = 'learner' | 'setup' | 'instructor' | 'schedule'
 
-export interface LabObservation {
+/** Something that a member of a team can do. */
+export interface FromSeat {
+  /** The member's seat in the class. Absent in the lab of one learner, and if the member is not known. */
+  readonly seat?: number
+}
+
+export interface LabObservation extends FromSeat {
   readonly kind: 'lab'
   readonly state: LabState
   /** Name of the boot stage just reached, e.g. `network`, `quorum`, `first-readyz`. */
@@ -245,7 +251,7 @@ export interface ProcessObservation {
  * and `unplug` last: `power-on`, `thaw` and `plug` are recorded as the `end` of the fault that they undo, never under
  * their own names. So are the repairs of degradations, which `faults.ts` lists.
  */
-export interface FaultObservation {
+export interface FaultObservation extends FromSeat {
   readonly kind: 'fault'
   readonly fault: FaultName
   /** What the fault affects: a node, e.g. `cp-1`, or a component on a node, e.g. `cp-1/kube-scheduler`. */
@@ -294,7 +300,7 @@ export interface GapObservation {
   readonly to: number | null
 }
 
-export interface AnswerObservation {
+export interface AnswerObservation extends FromSeat {
   readonly kind: 'answer'
   readonly task: string
   readonly value: string
@@ -335,7 +341,7 @@ export interface NoteObservation {
   readonly values?: Readonly<Record<string, string | number | boolean>>
 }
 /** The lab's director has accepted `lab start`, has begun to hide the evidence from the learner, or shows it again. */
-export interface DirectorObservation {
+export interface DirectorObservation extends FromSeat {
   readonly kind: 'director'
   readonly event: 'start' | 'cover' | 'uncover'
 }

@@ -2,11 +2,13 @@
 import { type History, createHistory } from '../../grading/history.ts'
 import { type Interval, complement, totalLength } from '../../grading/interval.ts'
 import type { Evidence } from '../../wire/evidence.ts'
+import type { Members } from '../../wire/seats.ts'
 import { SLEPT_MS } from './limits.ts'
 
 /** One epoch of a run: from the time at which the learner got the lab until a reset, or the end of the evidence. */
 export interface Attempt extends Interval {
   readonly history: History
+  readonly members?: Members
   /** All lines of the epoch, including those of its boot. */
   readonly lines: readonly Evidence[]
   /** For how long the lab ran in this period. Pauses do not count. */

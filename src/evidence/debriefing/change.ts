@@ -5,6 +5,8 @@ export interface Change {
   readonly ms: number
   readonly line: number
   readonly by: Author
+  /** The member of a team who made it, if that is known. */
+  readonly seat?: number
   readonly what: string
   readonly subject: string
   /** The node of a process. Absent for API objects. */

@@ -47,7 +47,8 @@ export function changesOf(attempt: Attempt): Change[] {
   return grouped(all.filter(({ ms }) => isIn(attempt, ms)).sort((a, b) => a.line - b.line))
 }
 
-function faultChange({ fault, phase, target, from, by, seen, ms, n }: LineOf<'fault'>): Change {
+function faultChange(line: LineOf<'fault'>): Change {
+  const { fault, phase, target, from, by, seat, seen, ms, n } = line
   const repair = Object.entries(REPAIRS).find(([, undone]) => undone === fault)?.[0]
   const what = phase === 'begin' ? `Fault ${fault}` : `End of the fault ${fault}`
   const subject = from ? `${target} from ${from.join(' and ')}` : target
@@ -59,6 +60,7 @@ function faultChange({ fault, phase, target, from, by, seen, ms, n }: LineOf<'fa
     subject,
     what: phase === 'end' && repair ? `Repair ${repair}` : what,
     by: AUTHORS[by],
+    ...(seat && { seat }),
   }
 }
 
@@ -92,6 +94,7 @@ function grouped(changes: readonly Change[]): Change[] {
     if (
       last?.what === change.what &&
       last.by === change.by &&
+      last.seat === change.seat &&
       change.ms - last.ms <= SAME_CHANGE_MS
     )
       group?.push(change)

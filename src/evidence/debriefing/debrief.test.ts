@@ -215,3 +215,19 @@ test('a change after the repair is not the first change, and the set-up’s roll
     { firstChange: null, events: [{ text: 'Deleted: Pod default/web-a' }] },
   ])
 })
+
+test('the debriefing of a team says who did what, as far as the evidence can tell', () => {
+  const log = repaired()
+  const fault = { kind: 'fault', fault: 'freeze', phase: 'begin', by: 'learner' } as const
+  log.write(100_100, { ...fault, target: 'cp-1', seat: 1 })
+  log.write(100_200, { ...fault, target: 'cp-2', seat: 2 })
+  log.write(100_300, { ...fault, target: 'cp-3' })
+  log.write(100_400, { kind: 'answer', task: 'why', value: 'dns', seat: 2 })
+  const rowsOf = (members?: readonly { seat: number; name: string }[]) =>
+    postMortem(debrief({ head, lines: log.lines, members }))
+      .split('\n')
+      .filter((row) => /freeze|Answer/.test(row))
+      .map((row) => row.split('|').at(-2)?.trim())
+  expect(rowsOf()).toEqual(['seat 1', 'seat 2', 'the team', 'seat 2'])
+  expect(rowsOf([{ seat: 2, name: 'Ben' }])).toEqual(['seat 1', 'Ben', 'the team', 'Ben'])
+})

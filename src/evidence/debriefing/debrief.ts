@@ -1,6 +1,7 @@
 /** Computes the facts of a debriefing from a recording. */
 import { complement } from '../../grading/interval.ts'
 import { HalabError } from '../../lib/errors.ts'
+import { type Members, membersIn } from '../../wire/seats.ts'
 import type { Recording, RecordingHead } from '../recording/index.ts'
 import { attemptsOf, isIn, linesOf } from './attempt.ts'
 import { mayBeLearners } from './change.ts'
@@ -17,6 +18,8 @@ export interface DebriefedRun {
   readonly lines: Recording['lines']
   /** True if the lab is known to be over, although its evidence does not say so. */
   readonly isCut?: boolean
+  /** The names of a team's members, which the evidence does not have. */
+  readonly members?: Members
 }
 
 /** Throws `no-debriefing` if the lab has none, and `bad-recording`. */
@@ -37,11 +40,13 @@ export function debrief(run: DebriefedRun): Debriefing {
   }
 }
 
-function factsOf(exercise: Exercise, { head, lines, isCut = false }: DebriefedRun): Debriefing {
+function factsOf(exercise: Exercise, run: DebriefedRun): Debriefing {
+  const { head, lines, isCut = false, members = membersIn(lines) } = run
   const isOver = isCut || linesOf({ lines }, 'lab').some(({ state }) => state === 'ended')
   const cover = linesOf({ lines }, 'director').findLast(({ event }) => event !== 'start')
   const covered = !isOver && cover?.event === 'cover' && cover.epoch === lines.at(-1)?.epoch
-  const attempts = (covered ? [] : attemptsOf(lines)).map((attempt) => {
+  const attempts = (covered ? [] : attemptsOf(lines)).map((each) => {
+    const attempt = { ...each, members }
     return { attempt, failures: failuresOf(exercise, attempt, head.tasks) }
   })
   const withheld =
@@ -62,6 +67,7 @@ function factsOf(exercise: Exercise, { head, lines, isCut = false }: DebriefedRu
     lab,
     title,
     startedAt,
+    ...(members && { members }),
     covered,
     withheld,
     outages: parts.flatMap(({ outages }) => outages),

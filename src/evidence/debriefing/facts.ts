@@ -1,4 +1,5 @@
 /** A debriefing as data, which `halab debrief --json` prints. Durations are in ms, and never include pauses. */
+import type { TeamMember } from '../../wire/teams-api.ts'
 
 export interface Debriefing {
   readonly version: 1
@@ -7,6 +8,8 @@ export interface Debriefing {
   readonly lab: string
   readonly title: string
   readonly startedAt: string
+  /** Set if a team has worked in the lab. Empty if the names are not known, as in a recording. */
+  readonly members?: readonly TeamMember[]
   /** True while the lab hides its evidence from the learner. All lists are then empty. */
   readonly covered: boolean
   /** True while an incident is not repaired. Changes that may not be the learner's would give its cause away. */
@@ -60,6 +63,8 @@ export interface Event {
   readonly at: string
   /** Null if the event is not a change, such as the beginning of an interruption. */
   readonly by: Author | null
+  /** The member of a team, if `by` is `learner` and the evidence says which one. */
+  readonly seat?: number
   readonly text: string
   /** Number of its line in the evidence. */
   readonly line?: number

@@ -1,6 +1,7 @@
 /** Finds the failures that an exercise has given the learner, and when each was repaired. */
 import type { Interval } from '../../grading/interval.ts'
 import { REPAIRS } from '../../wire/faults.ts'
+import { whoOfTeam } from '../../wire/seats.ts'
 import type { RecordingHead } from '../recording/index.ts'
 import { type Attempt, type LineOf, linesOf } from './attempt.ts'
 import type { Exercise } from './exercise.ts'
@@ -104,7 +105,9 @@ function repairOf(attempt: Attempt, begin: LineOf<'fault'>): Repair | undefined 
   const again = notes(attempt, 'again').findLast(({ n }) => n > begin.n && n < next)
   const since = begin.by === 'schedule' ? (again?.n ?? 0) : 0
   const end = later.find(({ phase, n }) => phase === 'end' && n > since)
-  return end && { ms: end.ms, how: `${ENDERS[end.by]} ended the fault` }
+  if (!end) return undefined
+  const member = end.by === 'learner' ? whoOfTeam(end.seat, attempt.members) : undefined
+  return { ms: end.ms, how: `${member ?? ENDERS[end.by]} ended the fault` }
 }
 
 /** A fault that takes no time is repaired when its program works again. */

@@ -28,9 +28,16 @@ export const STATES = { failed: 'Failure', slow: 'Slowness' } as const
 
 function eventsIn({ attempt, work, changes, setbacks }: Findings, window: Interval): Event[] {
   const made = changes.map((change) => {
-    const { ms, by, what, subject, line } = change
+    const { ms, by, seat, what, subject, line } = change
     const followedBy = setbacks.get(change)
-    return { ms, by, text: `${what}: ${subject}`, line, ...(followedBy && { followedBy }) }
+    return {
+      ms,
+      by,
+      text: `${what}: ${subject}`,
+      line,
+      ...(seat && { seat }),
+      ...(followedBy && { followedBy }),
+    }
   })
   const notes = linesOf(attempt, 'note').map(({ ms, text, n }) => ({ ms, by: null, text, line: n }))
   const interruptions = interruptionsOf(work, window).map((each) => {
@@ -43,10 +50,22 @@ function eventsIn({ attempt, work, changes, setbacks }: Findings, window: Interv
       text: `${STATES[state]} of ${each.work.name}, for ${length}${within}`,
     }
   })
-  return [...made, ...notes, ...interruptions]
+  return [...made, ...stepsOfMembers(attempt), ...notes, ...interruptions]
     .filter(({ ms }) => isIn(window, ms))
     .sort((a, b) => a.ms - b.ms)
     .map(({ ms, ...event }) => ({ at: attempt.timeOf(ms), ...event }))
+}
+
+/** What members of a team have done besides changes. A learner who works alone knows that. */
+function stepsOfMembers(attempt: Attempt) {
+  const answers = linesOf(attempt, 'answer').map((line) => ({
+    line,
+    text: `Answer: ${line.value}`,
+  }))
+  const starts = linesOf(attempt, 'director').map((line) => ({ line, text: 'Command: lab start' }))
+  return [...answers, ...starts].flatMap(({ line: { ms, n, seat }, text }) =>
+    seat ? [{ ms, by: 'learner' as const, seat, text, line: n }] : [],
+  )
 }
 
 function gapsIn({ attempt, work }: Findings, windows: readonly Interval[]): Gap[] {

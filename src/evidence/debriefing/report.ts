@@ -1,6 +1,7 @@
 /** Puts a debriefing into words, as blocks of plain text that the page and the Markdown file both show. */
 import { duration } from '../../lib/duration.ts'
 import { counted } from '../../lib/words.ts'
+import { type Members, whoOfTeam } from '../../wire/seats.ts'
 import type { Author, Debriefing, Event, Gap, Loss, Outage, Period, Served } from './facts.ts'
 import { TABLE_ROWS } from './limits.ts'
 import { STATES } from './period.ts'
@@ -48,7 +49,8 @@ export function reportOf(debriefing: Debriefing, timeZone?: string): Block[] {
   const times = new Intl.DateTimeFormat('en-GB', { timeZone, timeStyle: 'medium' })
   const day = new Date(startedAt).toLocaleDateString('en-GB', { timeZone, dateStyle: 'long' })
   const clock: Clock = (iso) => times.format(new Date(iso))
-  const rest = periodBlocks(outside, clock)
+  const { members } = debriefing
+  const rest = periodBlocks(outside, clock, members)
   return [
     text(
       `Run ${name} of the lab ${lab}, started on ${day}. Times are in the zone ${times.resolvedOptions().timeZone}, and durations do not include pauses.`,
@@ -65,7 +67,7 @@ export function reportOf(debriefing: Debriefing, timeZone?: string): Block[] {
     ...(lostWrites.length > 0
       ? [heading(1, 'Acknowledged writes that were lost'), ...list(lostWrites)]
       : []),
-    ...outages.flatMap((outage) => outageBlocks(outage, clock)),
+    ...outages.flatMap((outage) => outageBlocks(outage, clock, members)),
     ...(rest.length > 0 ? [heading(1, 'Outside the lab’s failures'), ...rest] : []),
     heading(1, 'What the evidence cannot show'),
     ...list(LIMITS),
@@ -90,7 +92,7 @@ function overview(outages: readonly Outage[]): Block[] {
 const titleOf = ({ title, epoch }: Outage): string =>
   epoch > 1 ? `${title} (after reset ${epoch - 1})` : title
 
-function outageBlocks(outage: Outage, clock: Clock): Block[] {
+function outageBlocks(outage: Outage, clock: Clock, members: Members): Block[] {
   const { began, lastedMs, firstChange, repaired, losses } = outage
   const sentences = [
     `This period began at ${clock(began)}, and covers ${duration(lastedMs)}.`,
@@ -103,15 +105,17 @@ function outageBlocks(outage: Outage, clock: Clock): Block[] {
   return [
     heading(1, titleOf(outage)),
     text(sentences.filter(Boolean).join(' ')),
-    ...periodBlocks(outage, clock),
+    ...periodBlocks(outage, clock, members),
   ]
 }
 
 /** Sections without content are left out. */
-function periodBlocks({ losses, events, gaps }: Period, clock: Clock): Block[] {
+function periodBlocks({ losses, events, gaps }: Period, clock: Clock, members: Members): Block[] {
   const section = (title: string, blocks: readonly Block[]): Block[] =>
     blocks.length > 0 ? [heading(2, title), ...blocks] : []
-  const rows = events.map(({ at, by, text: words }) => [clock(at), words, by ? AUTHORS[by] : ''])
+  const authorOf = ({ by, seat }: Event): string =>
+    (by === 'learner' ? whoOfTeam(seat, members) : undefined) ?? (by ? AUTHORS[by] : '')
+  const rows = events.map((event) => [clock(event.at), event.text, authorOf(event)])
   return [
     ...section(
       'What users lost',

@@ -35,7 +35,7 @@ export interface Direction {
   /** The sentence that learners see instead of the map and the evidence; undefined while these are not covered. */
   readonly covered: string | undefined
   /** Passes `lab start` on, and returns the lab's answer. Throws `nothing-to-start`, `start-refused`. */
-  start(words: readonly string[]): Promise<string>
+  start(words: readonly string[], seat?: number): Promise<string>
   /** Resolves when `direct` has returned or was aborted. Rejects with any other error of `direct`. */
   readonly done: Promise<void>
 }
@@ -86,7 +86,7 @@ export function startDirector(
     get covered() {
       return covered
     },
-    async start(words) {
+    async start(words, seat) {
       const asked = waiting
       if (!asked) throw nothingToStart()
       const reply: StartReply = await asked.decide(words)
@@ -94,7 +94,7 @@ export function startDirector(
       // Of two requests at the same time, only the first one starts something.
       if (waiting !== asked) throw nothingToStart()
       waiting = undefined
-      lab.record({ kind: 'director', event: 'start' })
+      lab.record({ kind: 'director', event: 'start', ...(seat && { seat }) })
       asked.resolve(words)
       return reply.accept
     },

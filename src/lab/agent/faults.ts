@@ -9,6 +9,7 @@ import type {
   Evidence,
   FaultName,
   FaultObservation,
+  FromSeat,
   Observation,
 } from '../../wire/evidence.ts'
 
@@ -16,7 +17,7 @@ const SIGNALS = { kill: 'SIGKILL', term: 'SIGTERM', freeze: 'SIGSTOP', thaw: 'SI
 
 export async function injectFault(
   cluster: Cluster,
-  request: FaultRequest,
+  request: FaultRequest & FromSeat,
   record: (observation: Observation) => Evidence,
 ): Promise<FaultReceipt> {
   const { fault } = request
@@ -28,6 +29,7 @@ export async function injectFault(
     target,
     phase: REPAIRS[fault] ? 'end' : 'begin',
     by,
+    ...(request.seat && { seat: request.seat }),
     ...(request.from && { from: request.from }),
     ...(request.oneWay && { oneWay: true }),
   }

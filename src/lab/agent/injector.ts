@@ -2,14 +2,14 @@
 import type { LabFault } from '../../grading/labs/setup-context.ts'
 import { HalabError } from '../../lib/errors.ts'
 import type { FaultReceipt } from '../../wire/agent-api.ts'
-import type { Actor, Evidence, Observation } from '../../wire/evidence.ts'
+import type { Actor, Evidence, FromSeat, Observation } from '../../wire/evidence.ts'
 import { isDegradation, refuseOptions, REPAIRS } from '../../wire/faults.ts'
 import type { BootedCluster } from './boot/boot.ts'
 import type { Degradations } from './degradations/index.ts'
 import { injectFault } from './faults.ts'
 
 export interface Injector {
-  inject(request: LabFault & { readonly by?: Actor }): Promise<FaultReceipt>
+  inject(request: LabFault & FromSeat & { readonly by?: Actor }): Promise<FaultReceipt>
   /** Whether packets between two nodes are dropped or delayed, also by a hidden fault. */
   isLinkBad(a: string, b: string): boolean
   /** The API loads that run now, and whose clients are `busy`. */

@@ -4,6 +4,7 @@ import type { Node } from '../engines/types.ts'
 import type { GradingSession, LabSpec } from '../../grading/index.ts'
 import type { TapeRecorder } from '../../grading/tape/record.ts'
 import type { AgentEvent, FaultReceipt, FaultRequest } from '../../wire/agent-api.ts'
+import type { FromSeat } from '../../wire/evidence.ts'
 import type { RunSummary } from '../../wire/lab.ts'
 import type { MapState } from '../../wire/state.ts'
 import type { BootedCluster } from './boot/boot.ts'
@@ -29,12 +30,12 @@ export interface Lab {
   started(): Promise<void>
   summary(): RunSummary
   map(): MapState
-  fault(request: FaultRequest): Promise<FaultReceipt>
+  fault(request: FaultRequest & FromSeat): Promise<FaultReceipt>
   /**
    * Starts what the lab's director waits for, and returns the director's answer. Throws `lab-paused`,
    * `nothing-to-start`, `start-refused`.
    */
-  start(words: readonly string[]): Promise<string>
+  start(words: readonly string[], seat?: number): Promise<string>
   pause(by?: PauseReason): Promise<void>
   resume(): Promise<void>
   /**
@@ -55,7 +56,7 @@ export interface Lab {
    * Returns the lab to its start state, but keeps its name, seed, attempts and hints. Resolves once the lab has started
    * to boot.
    */
-  reset(): Promise<void>
+  reset(seat?: number): Promise<void>
   /** Cuts the agent's own connections into the lab until the next reset. */
   cutLinks(): Promise<void>
   end(): Promise<void>

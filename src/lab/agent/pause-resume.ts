@@ -68,7 +68,7 @@ export function createPauser(lab: PausableLab): LabPauser {
     standstill = await lab.pauseCluster()
     if (!standstill) return
     paused = why
-    status.to('paused', why?.by)
+    status.to('paused', why && { by: why.by })
     // A prewarmed lab stays in memory, because it has to start at once.
     if (why?.by !== 'pool') standstill.pageOut()
   }

@@ -9,7 +9,7 @@ import { createHistory } from '../../grading/index.ts'
 import type { GradingSession, History, LabSpec, LiveQuery } from '../../grading/index.ts'
 import type { TapeRecorder } from '../../grading/tape/record.ts'
 import type { AgentEvent, FaultReceipt, FaultRequest } from '../../wire/agent-api.ts'
-import type { Evidence, LabState } from '../../wire/evidence.ts'
+import type { Evidence, FromSeat, LabState } from '../../wire/evidence.ts'
 import { REPAIRS } from '../../wire/faults.ts'
 import type { NodeSummary, RunSummary } from '../../wire/lab.ts'
 import type { Results } from '../../wire/results.ts'
@@ -174,16 +174,16 @@ export class RunningLab implements Lab {
     return this.#epoch.booted
   }
 
-  async start(words: readonly string[]): Promise<string> {
+  async start(words: readonly string[], seat?: number): Promise<string> {
     await this.#past(['resetting', 'booting', 'usable'])
     await this.awake()
     const { direction } = this.#epoch
     if (!direction) throw nothingToStart()
-    return direction.start(words)
+    return direction.start(words, seat)
   }
 
   /** Injects a fault or repairs one. New faults wait until setup has finished, because setup needs every node. */
-  async fault(request: FaultRequest): Promise<FaultReceipt> {
+  async fault(request: FaultRequest & FromSeat): Promise<FaultReceipt> {
     const isRepair = request.fault in REPAIRS
     await this.started()
     if (!isRepair) await this.#past(['usable'])
@@ -235,13 +235,13 @@ export class RunningLab implements Lab {
     }
   }
 
-  async reset(): Promise<void> {
+  async reset(seat?: number): Promise<void> {
     await this.#inTurn(async () => {
       // Keep the machines for the next boot only if the lab was healthy. Otherwise, the engine creates new ones.
       const { state } = this.#status
       if (state === 'ready' || state === 'paused') this.booted?.cluster.keepForRestart?.()
       this.#tellLastResults()
-      this.#status.to('resetting')
+      this.#status.to('resetting', { ...(seat && { seat }) })
       const files = beginFiles()
       await this.#epoch[Symbol.asyncDispose]()
       this.log.nextEpoch()

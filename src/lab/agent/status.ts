@@ -1,7 +1,7 @@
 /** The state of a lab and how long it took to get there. Both are recorded as evidence and published to clients. */
 import { errorBody } from '../../lib/errors.ts'
 import type { RunFile } from '../engines/runs.ts'
-import type { LabState, Observation, PausedBy } from '../../wire/evidence.ts'
+import type { LabObservation, LabState, Observation } from '../../wire/evidence.ts'
 import type { NodeSummary, RunSummary } from '../../wire/lab.ts'
 import type { LabClock } from './clock.ts'
 import { LIMITS } from './limits.ts'
@@ -22,9 +22,11 @@ export interface StatusParts {
   keep(run: RunSummary): void
 }
 
+type Cause = Pick<LabObservation, 'by' | 'seat'>
+
 export interface Status {
   readonly state: LabState
-  to(state: LabState, by?: PausedBy): void
+  to(state: LabState, cause?: Cause): void
   /** Records that a stage of the boot is complete. */
   reach(stage: string): void
   /** Sets the state to `failed`, and shows the learner why. */
@@ -77,12 +79,12 @@ export function createStatus(parts: StatusParts): Status {
     ...parts.more(),
   })
   const tell = () => parts.tell(summary())
-  const to = (next: LabState, by?: PausedBy) => {
+  const to = (next: LabState, cause?: Cause) => {
     state = next
     if (state === 'usable' || state === 'ready') {
       ms = { ...ms, [state]: ms[state] ?? Math.round(clock.now()) }
     }
-    parts.record({ kind: 'lab', state, ...(by && { by }) })
+    parts.record({ kind: 'lab', state, ...cause })
     tell()
     parts.keep(summary())
   }

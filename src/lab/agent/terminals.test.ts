@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import type { Node } from '../engines/types.ts'
 import { attachFake, createFakePty, type FakePty } from '../terminal/fakes.ts'
 import { createTerminals } from './terminals.ts'
@@ -49,4 +49,15 @@ test('after a reset each terminal has a new shell, except those opened during th
   expect(terminals.get(before.id).exit).toBeNull()
   expect(terminals.get(meanwhile.id).epoch).toBe(epoch)
   expect(ptys).toHaveLength(3)
+})
+
+test('the shell of a team’s member knows the seat, also after a reset', async () => {
+  const terminal = vi.fn<Node['terminal']>(async () => createFakePty())
+  const terminals = createTerminals(() => ({ terminal }) as unknown as Node)
+  await terminals.open('cp-1', 7)
+  await terminals.open('cp-1')
+  terminals.closeAll()
+  await terminals.reopen()
+  const seats = terminal.mock.calls.map(([, , visit]) => visit?.env?.['HALAB_SEAT'])
+  expect(seats.toSorted()).toEqual(['7', '7', undefined, undefined])
 })

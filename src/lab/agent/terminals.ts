@@ -3,10 +3,12 @@ import type { Node } from '../engines/types.ts'
 import { HalabError } from '../../lib/errors.ts'
 import type { TerminalSession } from '../terminal/index.ts'
 import type { TerminalSummary } from '../../wire/agent-api.ts'
+import { seatEnvironment, seatOfTerminal, terminalId } from '../../wire/seats.ts'
 
 export interface Terminals {
   list(): TerminalSummary[]
-  open(node: string): Promise<TerminalSummary>
+  /** `seat` is the member of a team whose terminal it is. */
+  open(node: string, seat?: number): Promise<TerminalSummary>
   /** Throws `unknown-terminal`. */
   get(id: string): TerminalSession
   close(id: string): void
@@ -44,7 +46,8 @@ export function createTerminals(nodeOf: (name: string) => Node): Terminals {
   async function begin(entry: Entry): Promise<void> {
     // The terminal emulator is half a megabyte of code, so it is loaded only when a terminal is opened.
     const { createTerminalSession } = await import('../terminal/index.ts')
-    const pty = await nodeOf(entry.node).terminal(FIRST_SIZE)
+    const env = seatEnvironment(seatOfTerminal(entry.id))
+    const pty = await nodeOf(entry.node).terminal(FIRST_SIZE, undefined, { env })
     const session = await createTerminalSession({ pty, title: entry.node, size: FIRST_SIZE })
     entry.session = session
     session.onChange(changed)
@@ -70,7 +73,7 @@ export function createTerminals(nodeOf: (name: string) => Node): Terminals {
 
   return {
     list: () => [...entries.values()].map(summary),
-    async open(node) {
+    async open(node, seat) {
       // Close ended terminals only when there is no room left, because a page still shows their last output.
       if (entries.size >= MAX_TERMINALS) closeEnded()
       if (entries.size >= MAX_TERMINALS) {
@@ -78,7 +81,8 @@ export function createTerminals(nodeOf: (name: string) => Node): Terminals {
           hint: 'close one that you do not need',
         })
       }
-      const entry: Entry = { id: `${node}-${(count += 1)}`, node, session: undefined }
+      const id = terminalId(`${node}-${(count += 1)}`, seat)
+      const entry: Entry = { id, node, session: undefined }
       await begin(entry)
       entries.set(entry.id, entry)
       changed()

@@ -3,6 +3,7 @@ import { z } from 'zod'
 import { HalabError } from '../../../lib/errors.ts'
 import { ANSWER_CHARS, ANSWER_TOO_LONG } from '../../../wire/answers.ts'
 import { FAULTS } from '../../../wire/faults.ts'
+import { readSeat } from '../../../wire/seats.ts'
 import type { Lab } from '../lab.ts'
 
 /**
@@ -12,6 +13,8 @@ import type { Lab } from '../lab.ts'
 export type Caller = 'host' | 'learner'
 
 export interface Call {
+  /** The member of a team from whom the request comes. A program on a node can name any seat. */
+  readonly seat: number | undefined
   readonly lab: Lab
   readonly caller: Caller
   readonly params: readonly string[]
@@ -58,20 +61,26 @@ export const routes: readonly Route[] = [
   route('POST', `/v1/tasks/${ID}/hint`, BOTH, ({ lab, params: [task = ''] }) =>
     lab.grading.hint(task),
   ),
-  route('POST', `/v1/tasks/${ID}/answer`, BOTH, async ({ lab, params: [task = ''], body }) => {
-    const { value } = parse(answerBody, body)
-    await lab.awake()
-    return lab.grading.answer(task, value)
-  }),
-  route('POST', '/v1/faults', BOTH, ({ lab, body, caller }) => {
+  route(
+    'POST',
+    `/v1/tasks/${ID}/answer`,
+    BOTH,
+    async ({ lab, params: [task = ''], body, seat }) => {
+      const { value } = parse(answerBody, body)
+      await lab.awake()
+      return lab.grading.answer(task, value, seat)
+    },
+  ),
+  route('POST', '/v1/faults', BOTH, ({ lab, body, caller, seat }) => {
     const request = parse(faultBody, body)
     return lab.fault({
       ...request,
       by: caller === 'learner' ? 'learner' : (request.by ?? 'learner'),
+      ...(seat && { seat }),
     })
   }),
-  route('POST', '/v1/start', BOTH, async ({ lab, body }) => ({
-    message: await lab.start(parse(startBody, body).words),
+  route('POST', '/v1/start', BOTH, async ({ lab, body, seat }) => ({
+    message: await lab.start(parse(startBody, body).words, seat),
   })),
   route('POST', '/v1/pause', HOST, async ({ lab, body }) => {
     await lab.pause(parse(pauseBody, body).by)
@@ -79,7 +88,7 @@ export const routes: readonly Route[] = [
   }),
   route('POST', '/v1/resume', HOST, async ({ lab }) => (await lab.resume(), stateOf(lab))),
   route('POST', '/v1/claim', HOST, ({ lab }) => (lab.claim(), lab.summary())),
-  route('POST', '/v1/reset', BOTH, async ({ lab }) => (await lab.reset(), stateOf(lab))),
+  route('POST', '/v1/reset', BOTH, async ({ lab, seat }) => (await lab.reset(seat), stateOf(lab))),
   // Only `halab verify` uses these two routes, to test graders. The server does not forward them, and the `lab` command
   // on a node may not call them.
   route('POST', '/v1/cut', HOST, async ({ lab }) => (await lab.cutLinks(), stateOf(lab))),
@@ -90,10 +99,10 @@ export const routes: readonly Route[] = [
   ),
   route('POST', '/v1/end', HOST, ({ lab }) => ({ name: lab.run.name, state: 'ended' })),
   route('GET', '/v1/terminals', HOST, ({ lab }) => lab.terminals.list()),
-  route('POST', '/v1/terminals', HOST, async ({ lab, body }) => {
+  route('POST', '/v1/terminals', HOST, async ({ lab, body, seat }) => {
     const { node } = parse(terminalBody, body)
     await lab.awake()
-    return lab.terminals.open(node)
+    return lab.terminals.open(node, seat)
   }),
   route('POST', `/v1/terminals/${ID}/close`, HOST, ({ lab, params: [id = ''] }) => {
     lab.terminals.close(id)
@@ -112,6 +121,14 @@ function route(
 
 function stateOf(lab: Lab): { name: string; state: string } {
   return { name: lab.run.name, state: lab.summary().state }
+}
+
+/** Separates the seat, which every request may have, from the fields of its route. */
+export function splitSeat(sent: unknown): Pick<Call, 'seat' | 'body'> {
+  if (typeof sent !== 'object' || sent === null || !('seat' in sent))
+    return { seat: undefined, body: sent }
+  const { seat, ...body } = sent
+  return { seat: readSeat(seat), body }
 }
 
 /** Validates the body of a request. Throws `bad-request` with the path of the invalid field. */

@@ -14,7 +14,7 @@ import { LIMITS } from '../limits.ts'
 import { streamEvidence } from './evidence-stream.ts'
 import { serveEvents } from './events-socket.ts'
 import { serveExec } from './exec-socket.ts'
-import { routes, type Caller } from './routes.ts'
+import { routes, splitSeat, type Caller } from './routes.ts'
 import { serveTerminal } from './terminal-socket.ts'
 
 export interface AgentApi extends AsyncDisposable {
@@ -94,13 +94,13 @@ async function answer(
     await streamEvidence(lab.log, url.searchParams, response, isWithheld)
     return
   }
-  const body = await readBody(request)
+  const { seat, body } = splitSeat(await readBody(request))
   for (const { method, path, callers, answer: act } of routes) {
     const match = request.method === method ? path.exec(url.pathname) : null
     if (!match) continue
     if (!callers.includes(caller))
       throw new HalabError('forbidden', 'this request is not allowed from inside the lab')
-    const value = await act({ lab, caller, params: match.slice(1), body })
+    const value = await act({ lab, caller, params: match.slice(1), body, seat })
     response.setHeader('content-type', 'application/json')
     response.end(JSON.stringify(value))
     return

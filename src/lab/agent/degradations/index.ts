@@ -4,7 +4,7 @@
  */
 import { HalabError } from '../../../lib/errors.ts'
 import type { FaultReceipt } from '../../../wire/agent-api.ts'
-import type { Actor, Evidence, Observation } from '../../../wire/evidence.ts'
+import type { Actor, Evidence, FromSeat, Observation } from '../../../wire/evidence.ts'
 import {
   type Degradation,
   type DegradationName,
@@ -19,7 +19,7 @@ import type { BootedCluster } from '../boot/boot.ts'
 import { checkedTarget } from '../faults.ts'
 import { type RunningLoad, startApiLoad } from './api-load.ts'
 
-type Request = LabFault & { readonly by?: Actor }
+type Request = LabFault & FromSeat & { readonly by?: Actor }
 
 export interface Degradations {
   /** Begins or replaces `fault`, or ends it if the request is its repair. Only a change that has worked is recorded. */
@@ -125,8 +125,16 @@ export function createDegradations(
     request: Request,
     more: { readonly phase: 'begin' | 'end' },
   ): FaultReceipt {
-    const by = request.by ?? 'learner'
-    const line = record({ kind: 'fault', fault, target, ...more, by, ...(hidden && { hidden }) })
+    const { by = 'learner', seat } = request
+    const who = { by, ...(seat && { seat }) }
+    const line = record({
+      kind: 'fault',
+      fault,
+      target,
+      ...more,
+      ...who,
+      ...(hidden && { hidden }),
+    })
     return { fault: request.fault, target, at: line.at, evidence: line.n }
   }
 

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { connect, type Socket } from 'node:net'
 import { homedir } from 'node:os'
+import { SEAT_VARIABLE } from '../../../wire/seats.ts'
 import { frame, FRAME, frameReader, INPUT_WINDOW_BYTES, type SshHello } from './protocol.ts'
 import { readSsh, type SshCall } from './ssh-words.ts'
 
@@ -50,6 +51,7 @@ function talk(socket: Socket, call: SshCall, resolve: (code: number) => void): v
     key: readFileSync(`${homedir()}/.ssh/lab-key`, 'utf8').trim(),
     ...(call.command !== undefined && { command: call.command }),
     ...(pty && { size: size() }),
+    seat: process.env[SEAT_VARIABLE],
   }
   socket.setNoDelay(true)
   socket.setKeepAlive(true, 5000)

@@ -8,6 +8,7 @@ import { createServer, type Socket } from 'node:net'
 import { once } from 'node:events'
 import type { Node } from '../../engines/types.ts'
 import { errorBody } from '../../../lib/errors.ts'
+import { readSeat, seatEnvironment } from '../../../wire/seats.ts'
 import {
   frame,
   FRAME,
@@ -105,18 +106,18 @@ function serve(node: Host, key: string, socket: Socket): void {
 }
 
 async function open(node: Host, hello: SshHello, socket: Socket): Promise<Session> {
-  return hello.size
-    ? openPty(node, hello, hello.size, socket)
-    : openPipes(node, hello.command, socket)
+  return hello.size ? openPty(node, hello, hello.size, socket) : openPipes(node, hello, socket)
 }
+
+const visitOf = (seat: SshHello['seat']) => ({ env: seatEnvironment(readSeat(seat)) })
 
 async function openPty(
   node: Host,
-  { command }: SshHello,
+  { command, seat }: SshHello,
   size: { cols: number; rows: number },
   socket: Socket,
 ): Promise<Session> {
-  const pty = await node.terminal(size, command)
+  const pty = await node.terminal(size, command, visitOf(seat))
   pty.onData((chunk) => {
     if (!socket.write(frame(FRAME.stdout, chunk))) pty.pause()
   })
@@ -136,12 +137,12 @@ async function openPty(
 
 async function openPipes(
   node: Host,
-  command: string | undefined,
+  { command, seat }: SshHello,
   socket: Socket,
 ): Promise<Session> {
   // As with sshd, the login shell gets the command line as a single argument.
   const argv = command === undefined ? ['bash', '-l'] : ['bash', '-c', command]
-  const child = node.stream(argv)
+  const child = node.stream(argv, visitOf(seat))
   child.onOutput((stream, chunk) => {
     const taken = socket.write(frame(stream === 'stdout' ? FRAME.stdout : FRAME.stderr, chunk))
     if (!taken && !socket.destroyed) child.pause()

@@ -30,6 +30,8 @@ export interface SshHello {
   /** Size of the client's terminal. If present, the program gets a pty. */
   readonly size?: { readonly cols: number; readonly rows: number }
   readonly term?: string
+  /** The seat of the team's member in whose terminal the client runs. */
+  readonly seat?: string | undefined
 }
 
 export const SSH_PORT = 22
