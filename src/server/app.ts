@@ -10,6 +10,7 @@ import { guard, type RequestInfo } from './guard.ts'
 import { RUN } from './input.ts'
 import { lessonRoutes } from './lessons.ts'
 import { ALLOW, type Access } from './people/access.ts'
+import { unknownRun } from './people/visitors.ts'
 import { SERVER_LIMITS } from './limits.ts'
 import { answerErrors, noSession } from './replies.ts'
 import { archiveRoutes } from './routes/archives.ts'
@@ -29,6 +30,7 @@ import { seatRoutes } from './routes/seat.ts'
 import { sendingRoutes } from './routes/sending.ts'
 import { sessionRoutes } from './routes/session.ts'
 import { solutionRoutes } from './routes/solution.ts'
+import { teamRoutes } from './routes/teams.ts'
 import { ticketRoutes } from './routes/tickets.ts'
 
 declare module 'fastify' {
@@ -103,7 +105,10 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
   app.addHook('preHandler', (request, _reply, done) => {
     // The body may come long after the headers. By then, the session may have ended, or the person may be deleted.
     const isGone = request.visitor !== null && context.visitors.find(request) === null
-    done(isGone ? noSession() : undefined)
+    if (isGone) return done(noSession())
+    // The person may also have left the lab's team.
+    const isOut = request.visitor?.reach?.may(request.routeOptions.config.access) === false
+    done(isOut ? unknownRun(param(request, 'name', RUN)) : undefined)
   })
   app.addHook('onResponse', (request, reply, done) => {
     const { method } = request
@@ -138,6 +143,7 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
   classRoutes(app, context)
   classDataRoutes(app, context)
   classLabRoutes(app, context)
+  teamRoutes(app, context)
   app.get(HEALTH_PATH, ALLOW.everyone, (_request, reply) => reply.type('text/plain').send('ok\n'))
   app.get('/metrics', ALLOW.owner, async (_request, reply) => {
     const { registry } = context.metrics

@@ -214,7 +214,9 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
   })
   const labs = withOwnMachines({ runs, labOwners }, classParts.ownMachines)
   const hasOwnSeat = options.ownSeat !== undefined
+  /** For a person who has got another role. */
   const logOut = (person: string) => {
+    void classParts.teams.leave(person)
     for (const session of sessions.endAllOf(person)) sockets.endSession(session)
   }
   const lti = createLti({

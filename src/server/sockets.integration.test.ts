@@ -29,7 +29,7 @@ const responseOf = () => new EventEmitter() as unknown as ServerResponse
 test('a watcher who ignores the end of the watching cannot type any more', async () => {
   const { page, client } = await connection()
   const sockets = createSockets(() => undefined)
-  sockets.add(page, { ...HELPER, labOwner: 'ann', kind: 'terminal' })
+  sockets.add(page, { ...HELPER, isAllowed: () => false, kind: 'terminal' })
   const typed: string[] = []
   page.on('message', (frame: Buffer) => typed.push(frame.toString()))
   client.send('before')
@@ -37,7 +37,7 @@ test('a watcher who ignores the end of the watching cannot type any more', async
   // This client does not read that its socket was closed.
   client.pause()
   const end = once(page, 'close')
-  sockets.endWatch('helper', 'ann')
+  sockets.endLost()
   client.send('after')
   await end
   expect(typed).toEqual(['before'])
@@ -46,13 +46,14 @@ test('a watcher who ignores the end of the watching cannot type any more', async
 test('the end of the watching ends everything about this learner, and nothing else', async () => {
   const [ann, ben] = [await connection(), await connection()]
   const sockets = createSockets(() => undefined)
-  sockets.add(ann.page, { ...HELPER, labOwner: 'ann', kind: 'events' })
-  sockets.add(ben.page, { ...HELPER, labOwner: 'ben', kind: 'events' })
-  const [ofAnn, ofBen, own] = ['ann', 'ben', undefined].map((labOwner) =>
-    sockets.follow(responseOf(), { ...HELPER, labOwner }),
+  const [lost, kept] = [{ isAllowed: () => false }, { isAllowed: () => true }]
+  sockets.add(ann.page, { ...HELPER, ...lost, kind: 'events' })
+  sockets.add(ben.page, { ...HELPER, ...kept, kind: 'events' })
+  const [ofAnn, ofBen, own] = [lost, kept, {}].map((right) =>
+    sockets.follow(responseOf(), { ...HELPER, ...right }),
   )
   const end = once(ann.client, 'close')
-  sockets.endWatch('helper', 'ann')
+  sockets.endLost()
   expect((await end)[0]).toBe(4403)
   expect([ofAnn, ofBen, own].map((signal) => signal?.aborted)).toEqual([true, false, false])
   expect(ben.page.readyState).toBe(ben.page.OPEN)

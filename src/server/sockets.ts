@@ -10,8 +10,8 @@ export type SocketKind = 'terminal' | 'events' | 'class' | 'own-lab'
 interface Holder {
   readonly session: string
   readonly person: string
-  /** Id of the person whose lab it is about, if it is about a lab. */
-  readonly labOwner?: string | undefined
+  /** Whether the person still has the right to the lab or terminal, if it is about one. */
+  readonly isAllowed?: () => boolean
 }
 interface SocketOwner extends Holder {
   readonly kind: SocketKind
@@ -31,8 +31,8 @@ export interface Sockets {
   follow(response: ServerResponse, owner: Holder): AbortSignal
   /** Ends everything that belongs to a session that has ended. */
   endSession(session: string): void
-  /** Ends everything in which this person sees the labs of a learner who does not show them any more. */
-  endWatch(watcher: string, learner: string): void
+  /** Ends everything to which its person has lost the right. Call this when a consent ends, or a team loses members. */
+  endLost(): void
   /** How many sockets a person has open. */
   openOf(person: string): number
   /** Closes all sockets, and asks the clients to reconnect later. */
@@ -94,9 +94,8 @@ export function createSockets(counted: (kind: SocketKind, change: 1 | -1) => voi
     endSession(session) {
       end((owner) => owner.session === session, TERMINAL_CLOSE.noSession, 'logged out')
     },
-    endWatch(watcher, learner) {
-      const isOver = ({ person, labOwner }: Holder) => person === watcher && labOwner === learner
-      end(isOver, TERMINAL_CLOSE.forbidden, 'the learner has ended this')
+    endLost() {
+      end(({ isAllowed }) => isAllowed?.() === false, TERMINAL_CLOSE.forbidden, 'access has ended')
     },
     openOf: (person) => people.get(person) ?? 0,
     endAll() {

@@ -118,8 +118,9 @@ export function createUpgrade(context: ServerContext) {
         // A frame that violates the protocol closes its socket, and must not end the server.
         page.on('error', () => undefined)
         const { door, visitor } = entry
-        const { session, person, labOwner } = visitor
-        const owner = { session: session.id, person: person.id, labOwner, kind: door.kind }
+        const { session, person } = visitor
+        const isAllowed = () => mayPass(door, visitor)
+        const owner = { session: session.id, person: person.id, isAllowed, kind: door.kind }
         if (door.kind === 'class') {
           context.sockets.add(page, owner)
           context.feeds[door.feed](page, visitor)
@@ -163,7 +164,15 @@ async function admit(context: ServerContext, request: IncomingMessage): Promise<
   const { session, person } = visitor
   context.sockets.checkRoom({ session: session.id, person: person.id })
   const role = door.kind === 'terminal' ? redeem(context, request, door, session.id) : 'learner'
+  // The ticket may be older than the end of a consent.
+  if (!mayPass(door, visitor))
+    throw new HalabError('unknown-terminal', 'This lab has no such terminal')
   return { door, visitor, role }
+}
+
+function mayPass(door: Door, { reach }: Visitor): boolean {
+  if (!reach) return true
+  return door.kind === 'terminal' ? reach.hasTerminal(door.terminal) : reach.may('lab-viewer')
 }
 
 function redeem(
@@ -204,7 +213,7 @@ async function connect(
     const { createConnection } = client
     // A learner's own machine reports its lab itself.
     if (door.kind === 'events' && !createConnection)
-      page.once('close', context.following.shown(door.run))
+      page.once('close', context.following.shown(door.run, visitor.person.id))
     const url = createConnection
       ? `ws://lab${door.path}`
       : agentSocketUrl(client.socketPath, door.path)
@@ -234,10 +243,11 @@ async function connect(
 function listeners(
   context: ServerContext,
   { kind, run }: EventsDoor | TerminalDoor,
-  { person }: Visitor,
+  { person, reach }: Visitor,
   { createConnection }: AgentClient,
 ): Omit<RelayOptions, 'page' | 'agent'> {
   if (kind === 'terminal') return { typed: () => context.activity.seen(person.id) }
+  if (reach?.isShared()) return { translate: reach.event }
   return createConnection ? { translate: (text) => renamedEvent(text, run) } : {}
 }
 

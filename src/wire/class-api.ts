@@ -53,6 +53,7 @@ import type { FaultName, FaultOptions } from './faults.ts'
 import type { SendingSummary } from './outbox-api.ts'
 import type { PersonSummary, Role } from './person.ts'
 import type { ProgressFile } from './server-api.ts'
+import type { SeatTeam } from './teams-api.ts'
 
 export interface JoinInfo {
   /** Whether a class is open and has not been locked. */
@@ -100,6 +101,7 @@ export interface SeatState extends ClassTime {
   /** The place in the queue for help, from 1 on; null without a flag. */
   readonly place: number | null
   readonly watchers: readonly Watcher[]
+  readonly team?: SeatTeam | undefined
 }
 
 export interface ClassMessage {
@@ -158,6 +160,8 @@ export interface SeatTile {
   readonly watching: Watcher['state'] | null
   /** True if the results come from the learner's own machine, where they cannot be checked. */
   readonly selfReported: boolean
+  /** Number of the learner's team. */
+  readonly team?: number | undefined
   /** The learner's own end, if it is later than that of the class. */
   readonly endsAt: string | null
   /** What keeps the learner's lab from working, such as a full disk. */
@@ -260,6 +264,7 @@ export interface ClassFaultRequest extends FaultOptions {
   /** Absent: every learner who has a running lab. */
   readonly seats?: readonly number[]
 }
+/** A team's lab has one result, under the first of its chosen seats. */
 export interface ClassFaultResult {
   readonly seat: number
   /** Absent if the fault was injected. */
@@ -330,7 +335,7 @@ export interface RosterPreview {
 /** A class with everything that belongs to it, to move it to another machine. */
 export interface ClassFile {
   readonly format: 'halab-class'
-  readonly version: 1 | 2
+  readonly version: 1 | 2 | 3
   readonly exportedAt: string
   readonly class: {
     readonly id: string
@@ -356,6 +361,8 @@ export interface ClassFilePerson {
   /** Digest of the return code, so that return codes still work on the other machine. */
   readonly returnDigest: string | null
   readonly selfReported: boolean
+  /** Number of the learner's team. */
+  readonly team?: number | undefined
   /** What the roster knows about this person; null if they are not in it. */
   readonly roster: RosterPerson | null
   readonly progress: ProgressFile

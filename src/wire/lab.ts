@@ -1,6 +1,7 @@
 /** Labs as clients see them. */
 import type { ErrorBody } from '../lib/errors.ts'
 import type { LabState, PausedBy } from './evidence.ts'
+import type { TeamSummary } from './teams-api.ts'
 
 export type EngineName = 'namespaces' | 'kind' | 'pods'
 /** An engine, and the reasons why it cannot run on this machine; none if it can. */
@@ -88,6 +89,8 @@ export interface RunSummary {
   readonly covered?: string
   /** Set if a command runs scripts in the lab, as `halab grade` does. Its score is not part of anybody's progress. */
   readonly unattended?: true
+  /** Set if a team shares the lab. The server adds this for pages; the lab itself knows no names. */
+  readonly team?: TeamSummary
   /** Set if a server started the lab in advance. It has no user until it is claimed. */
   readonly pool?: {
     readonly claimedAt: string | null

@@ -66,7 +66,7 @@ test('on its day, a class is deleted with its labs and recorded runs, even after
   {
     using database = new DatabaseSync(join(state, 'halab.sqlite'))
     database
-      .prepare('INSERT INTO lab_owners SELECT ?, ?, id FROM people')
+      .prepare('INSERT INTO lab_owners (run, started_at, person) SELECT ?, ?, id FROM people')
       .run(RUN.name, RUN.startedAt)
     database.exec(`UPDATE classes SET forget_at = '2026-01-01T00:00:00.000Z'`)
   }
@@ -172,6 +172,7 @@ test('a lab that a learner gets while their other labs are being ended does not 
     feeds: { push: nothing },
     sessions: { endAllOf: () => [] },
     sockets: {},
+    teams: { leave: nothing },
     now: Date.now,
     warn: nothing,
     labs: {

@@ -13,6 +13,7 @@ import type { Feeds } from './feeds.ts'
 import { CLASS_LIMITS } from './limits.ts'
 import type { ClassRecord } from './records.ts'
 import { isOver } from './state.ts'
+import type { Teams } from './teams/index.ts'
 
 export interface Forgetting extends Disposable {
   /** Deletes everything about a class. If something cannot be deleted, this throws, and the class stays in the list. */
@@ -36,6 +37,7 @@ interface Sources {
   readonly labOwners: LabOwners
   readonly sessions: Sessions
   readonly sockets: Sockets
+  readonly teams: Teams
   readonly labs: LabsOfPeople
   readonly now: () => number
   readonly warn: (error: unknown, what: string) => void
@@ -81,6 +83,8 @@ export function createForgetting(sources: Sources): Forgetting {
   }
   const forgetPerson = async (person: string) => {
     shutOut(person)
+    // The team keeps the labs that this person has started for it.
+    await sources.teams.leave(person)
     await forgetTraces([person], () => labs.endLabsOfPerson(person))
     classes.removeMember(person)
     feeds.push()

@@ -23,6 +23,9 @@ import { createClassLabs } from './labs/index.ts'
 import { createOwnMachines } from './own-machines.ts'
 import type { ClassParts } from './parts.ts'
 import { classState, seatState, type ClassSources } from './state.ts'
+import { createTeams } from './teams/index.ts'
+import { seatTeam } from './teams/seat-team.ts'
+import { createSharing } from './teams/sharing.ts'
 
 interface ClassOptions {
   readonly root: string
@@ -47,9 +50,12 @@ export function createClassParts(options: ClassOptions): ClassParts {
   const classes = createClassBook(store, (error) => warn(error, 'classes not read'))
   const consents = createConsents()
   const activity = createActivity()
+  const sharing = createSharing(classes, labOwners)
+  const teams = createTeams({ ...options, classes, sharing })
   const classLabs = createClassLabs({
     ...options,
     classes,
+    sharing,
     activity,
     cores: coresHere(),
     isHere: (person) => sockets.openOf(person) > 0,
@@ -76,6 +82,7 @@ export function createClassParts(options: ClassOptions): ClassParts {
     ),
     socketsOf: (person) => sockets.openOf(person),
     labsOf: classLabs.stateOf,
+    teamOf: (person) => seatTeam({ sharing, consents, classLabs }, person),
     sendingOf: options.sendingOf,
     hintFor: createHints(() => loadLabs(root)),
     now: Date.now,
@@ -110,11 +117,13 @@ export function createClassParts(options: ClassOptions): ClassParts {
       sessions,
       sockets,
       warn,
+      teams,
       labs: classLabs,
       now: Date.now,
     }),
     ownMachines: createOwnMachines(classes),
-    endWatch: (learner, watcher) => sockets.endWatch(watcher, learner),
+    teams,
+    sharing,
     // Each Pod has a user namespace of its own.
     requireSeparateLabs: options.runs.roomInCluster ? async () => undefined : requireSeparateLabs,
     warningsFor: async (seats) =>

@@ -10,6 +10,8 @@ import type { Joining } from './joining.ts'
 import type { ClassLabs } from './labs/index.ts'
 import type { OwnMachines } from './own-machines.ts'
 import type { ClassSources } from './state.ts'
+import type { Teams } from './teams/index.ts'
+import type { Sharing } from './teams/sharing.ts'
 
 export interface ClassParts {
   readonly classes: ClassBook
@@ -22,8 +24,8 @@ export interface ClassParts {
   readonly feeds: Feeds
   readonly forgetting: Forgetting
   readonly ownMachines: OwnMachines
-  /** Ends everything in which `watcher` sees the learner's labs. */
-  endWatch(learner: string, watcher: string): void
+  readonly teams: Teams
+  readonly sharing: Sharing
   /**
    * Throws `labs-share-user` if the labs of different learners would run under the same user of this machine, unless
    * `isAccepted`.

@@ -34,6 +34,8 @@ export interface Member extends Person {
   readonly report: SeatReport | null
   /** Number of the person's line in the roster. */
   readonly roster: number | null
+  /** Number of the learner's team. */
+  readonly team?: number | undefined
 }
 
 export interface StoredFlag {

@@ -63,6 +63,7 @@ export function memberOf(row: Row): Member {
     flag: json(row['flag']) as Member['flag'],
     report: json(row['report']) as Member['report'],
     roster: numberOrNull(row['roster']),
+    team: numberOrNull(row['team']) ?? undefined,
   }
 }
 
@@ -79,5 +80,6 @@ export function memberRow(member: Member): Values {
     flag: asJson(member.flag),
     report: asJson(member.report),
     roster: member.roster,
+    team: member.team ?? null,
   }
 }

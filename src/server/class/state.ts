@@ -15,6 +15,7 @@ import type { SendingSummary } from '../../wire/outbox-api.ts'
 import type { Results } from '../../wire/results.ts'
 import { hasFinished } from '../../wire/lesson-parts.ts'
 import type { Progress } from '../../wire/server-api.ts'
+import type { SeatTeam } from '../../wire/teams-api.ts'
 import type { Person } from '../people/person.ts'
 import type { CourseLesson } from '../pool/course.ts'
 import type { FindProgress } from '../store/class-progress.ts'
@@ -41,6 +42,7 @@ export interface ClassSources {
   /** How many sockets the person's pages have open. */
   readonly socketsOf: (person: string) => number
   readonly labsOf: (classId: string) => ClassLabs
+  readonly teamOf: (person: string) => SeatTeam | undefined
   readonly sendingOf: (classId: string) => SendingSummary | undefined
   /** The lab's first hint for a reason code; null if there is none. */
   readonly hintFor: (lab: string, task: string, code: string) => string | null
@@ -101,6 +103,7 @@ export function seatState(sources: ClassSources, record: ClassRecord, member: Me
     flag: flagOf(book, member),
     place: member.flag ? waiting.indexOf(member.flag.at) + 1 : null,
     watchers: consents.of(member.id),
+    team: sources.teamOf(member.id),
   }
 }
 
@@ -155,6 +158,7 @@ function tileOf(
     flag: flagOf(book, member),
     watching: consent?.state ?? null,
     selfReported: member.report !== null,
+    team: member.team,
     endsAt: member.endsAt,
     trouble: doing.run?.error?.message ?? doing.run?.unwritten?.message ?? null,
   }

@@ -2,6 +2,7 @@
 import { z } from 'zod'
 import { HalabError } from '../../lib/errors.ts'
 import type { ClassFile, ClassFilePerson } from '../../wire/class-api.ts'
+import { TEAM_SIZE } from '../../wire/teams-api.ts'
 import { firstMistake, ID, LESSON } from '../input.ts'
 import { progressFile, PROGRESS_FILE } from '../store/progress-file.ts'
 import { showCode } from './codes.ts'
@@ -10,7 +11,7 @@ import { CLASS_LIMITS } from './limits.ts'
 import type { ClassRecord } from './records.ts'
 import type { ClassSources } from './state.ts'
 
-const VERSION = 2
+const VERSION = 3
 
 const time = z.iso.datetime({ precision: 3 })
 const name = z.string().max(1_000).transform(cleanName)
@@ -44,6 +45,7 @@ const person = z
       .regex(/^[0-9a-f]{64}$/)
       .nullable(),
     selfReported: z.boolean(),
+    team: z.int().min(1).max(CLASS_LIMITS.seatNumber).optional(),
     roster: listed.nullable(),
     progress: PROGRESS_FILE,
     checked: z.array(checked).optional(),
@@ -52,11 +54,15 @@ const person = z
     path: ['seat'],
     error: 'only learners have a seat, and each has one',
   })
+  .refine(({ team, seat, selfReported }) => !team || (seat !== null && !selfReported), {
+    path: ['team'],
+    error: 'only learners whose labs run on the server can be in a team',
+  })
 
 const HEAD = z.object({ format: z.literal('halab-class'), version: z.int().min(1) })
 const FILE: z.ZodType<ClassFile> = z.strictObject({
   format: z.literal('halab-class'),
-  version: z.literal([1, VERSION]),
+  version: z.literal([1, 2, VERSION]),
   exportedAt: time,
   class: z.strictObject({
     id: z.uuid(),
@@ -71,6 +77,9 @@ const FILE: z.ZodType<ClassFile> = z.strictObject({
     lessons: z.array(LESSON).max(CLASS_LIMITS.lessons),
   }),
   people: z.array(person).superRefine((people, context) => {
+    for (const [team, { length }] of Map.groupBy(people, (each) => each.team))
+      if (team && (length < TEAM_SIZE.least || length > TEAM_SIZE.most))
+        context.addIssue({ code: 'custom', message: `team ${team} cannot have ${length} people` })
     for (const field of ['id', 'seat', 'returnDigest'] as const) {
       const known = new Set<unknown>([null])
       people.forEach((each, index) => {
@@ -85,7 +94,7 @@ const FILE: z.ZodType<ClassFile> = z.strictObject({
 
 /** Everything that belongs to a class, except its log, its messages and its labs. */
 export function classFile(
-  { book, progressOf, checkedOf }: ClassSources,
+  { book, progressOf, checkedOf, teamOf }: ClassSources,
   record: ClassRecord,
   at: Date,
 ): ClassFile {
@@ -101,6 +110,7 @@ export function classFile(
       joinedAt: member.joinedAt,
       returnDigest: member.returnDigest,
       selfReported: report !== null,
+      team: teamOf(member.id)?.number,
       roster: (member.roster !== null && roster[member.roster]) || null,
       progress: report?.progress ?? progressFile(progressOf(member.id), at),
       checked: checkedOf(member.id),

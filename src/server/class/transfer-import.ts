@@ -49,6 +49,7 @@ function memberOf(person: ClassFilePerson, classId: string, roster: number | nul
     returnDigest,
     classId,
     roster,
+    team: person.team,
     endsAt: null,
     flag: null,
     report: selfReported ? report : null,

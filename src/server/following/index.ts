@@ -7,6 +7,7 @@ import type { RunSummary } from '../../wire/lab.ts'
 import type { Results } from '../../wire/results.ts'
 import { readScore, type Score } from '../../wire/score.ts'
 import type { Activity } from '../class/activity.ts'
+import type { Sharing } from '../class/teams/sharing.ts'
 import type { LabOwners } from '../people/lab-owners.ts'
 import { isKept } from '../pool/plan.ts'
 import type { Runs } from '../runs.ts'
@@ -18,10 +19,10 @@ import { openSavedScores } from './saved-scores.ts'
 
 export interface Following extends Disposable {
   /**
-   * A page shows this lab until the returned function is called. The class view has the lab that a page of its owner
-   * has shown last.
+   * A page of this person shows this lab until the returned function is called. The class view has the lab that a
+   * learner's page has shown last or, if the learner has none open, the page of a teammate or a watcher.
    */
-  shown(name: string): () => void
+  shown(name: string, person: string): () => void
 }
 
 interface Sources {
@@ -30,6 +31,7 @@ interface Sources {
   readonly store: Pick<Store, 'unwritten'>
   readonly runs: Runs
   readonly labOwners: LabOwners
+  readonly sharing: Sharing
   readonly activity: Activity
   readonly progressOf: (person: string) => ProgressBook
   readonly warn: (error: unknown, what: string) => void
@@ -44,11 +46,11 @@ interface Followed {
 }
 
 export function followLabs(sources: Sources): Following {
-  const { store, runs, labOwners, activity, progressOf, warn } = sources
+  const { store, runs, labOwners, sharing, activity, progressOf, warn } = sources
   const saved = openSavedScores(join(sources.state, 'saved-scores.json'))
   const followed = new Map<string, Followed>()
   /** One entry for each open page. */
-  const pages = new Set<{ readonly name: string }>()
+  const pages = new Set<{ readonly name: string; readonly person: string }>()
   /** Name of the lab that the class view has, by person. */
   const current = new Map<string, string>()
   /** Labs that were not followed for a while. Undefined until the archives of all labs have been read. */
@@ -62,7 +64,9 @@ export function followLabs(sources: Sources): Following {
     // While the owners are unknown, the score of a learner would go to the owner of the server.
     if (isClosed || isKept(run) || !labOwners.areKnown()) return false
     try {
-      progressOf(labOwners.of(run)).results({ lab: run.lab, score, max }, at)
+      // After an error, all are tried again. The database takes no score that it already has.
+      for (const person of sharing.peopleOf(run))
+        progressOf(person).results({ lab: run.lab, score, max }, at)
       saved.add(run, score)
       return true
     } catch (error) {
@@ -77,12 +81,14 @@ export function followLabs(sources: Sources): Following {
   }
 
   function show({ run, results }: Followed): void {
-    const person = labOwners.of(run)
-    const hasPage = [...pages].some(({ name }) => name === run.name)
-    if (!hasPage && current.get(person) !== run.name) return
-    current.set(person, run.name)
-    activity.run(person, run.state === 'ended' ? null : run)
-    if (results) activity.results(person, results)
+    for (const person of sharing.peopleOf(run)) {
+      const own = [...pages].filter((page) => page.person === person)
+      const hasPage = (own.length > 0 ? own : [...pages]).some(({ name }) => name === run.name)
+      if (!hasPage && current.get(person) !== run.name) continue
+      current.set(person, run.name)
+      activity.run(person, run.state === 'ended' ? null : run)
+      if (results) activity.results(person, results)
+    }
   }
 
   async function follow(listed: RunSummary): Promise<void> {
@@ -107,8 +113,8 @@ export function followLabs(sources: Sources): Following {
       onClose() {
         followed.delete(name)
         missed?.add(name)
-        const person = isClosed ? undefined : labOwners.of(listed)
-        if (person !== undefined && current.get(person) === name) activity.run(person, null)
+        for (const person of isClosed ? [] : sharing.peopleOf(listed))
+          if (current.get(person) === name) activity.run(person, null)
       },
     })
     const lab: Followed = { run: listed, score: 0, socket }
@@ -151,8 +157,8 @@ export function followLabs(sources: Sources): Following {
   void look()
 
   return {
-    shown(name) {
-      const page = { name }
+    shown(name, person) {
+      const page = { name, person }
       pages.add(page)
       const lab = followed.get(name)
       if (lab) show(lab)

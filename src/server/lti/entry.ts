@@ -65,7 +65,7 @@ export function enter(sources: EntrySources, platform: Platform, launch: LinkLau
     role,
     seat,
     name: cleanName(launch.name) || (known?.name ?? unnamed),
-    ...(role !== 'learner' && { flag: null }),
+    ...(role !== 'learner' && { flag: null, team: undefined }),
   }
   classes.saveMember(member)
   if (subject !== undefined)

@@ -12,9 +12,9 @@ export interface Subject {
   readonly hasOwnSeat?: boolean
   /** The lab in the request's path. */
   readonly lab?: {
-    /** Id of the person whose lab it is. */
-    readonly owner: string
-    /** Ids of the people to whom the learner shows the lab. */
+    /** Ids of the people whose lab it is: its owner, or the members of the team that shares it. */
+    readonly people: readonly string[]
+    /** Ids of the people to whom one of them shows the lab. */
     readonly watchers: ReadonlySet<string>
   }
 }
@@ -30,13 +30,13 @@ export const RULES = {
   everyone: () => true,
   /** Everyone with a session. The request concerns only what belongs to them. */
   anyone: (person) => person !== null,
-  /** The person whose lab it is. */
-  'lab-owner': (person, { lab }) => person !== null && lab?.owner === person.id,
-  /** The person whose lab it is, and those to whom that person shows it. */
+  /** The people whose lab it is. */
+  'lab-owner': (person, { lab }) => person !== null && !!lab?.people.includes(person.id),
+  /** The people whose lab it is, and those to whom one of them shows it. */
   'lab-viewer': (person, { lab }) =>
     person !== null &&
     lab !== undefined &&
-    (lab.owner === person.id || lab.watchers.has(person.id)),
+    (lab.people.includes(person.id) || lab.watchers.has(person.id)),
   /** The learners of the class. On a learner's own machine, this is the person who runs the server. */
   seat: (person, { classId, hasOwnSeat }) =>
     hasOwnSeat

@@ -16,8 +16,10 @@ export interface LabOwners {
   areKnown(): boolean
   /** Like `of`, for the lab that is running under this name. Throws `unknown-run`. */
   ofRunning(name: string): Promise<string>
-  /** The lab belongs to this person from now on. */
-  give(lab: Lab, person: string): void
+  /** The lab belongs to this person from now on. With `team`, it is meant for the owner's team of that number. */
+  give(lab: Lab, person: string, team?: number): void
+  /** The team for which the lab was given. `Sharing` decides who shares the lab. */
+  teamOf(lab: Lab): number | undefined
   /** The labs that were given to this person, running or not. */
   labsOf(person: string): readonly Lab[]
   /** The person's labs have ended, and nothing of them is left. */
@@ -26,13 +28,19 @@ export interface LabOwners {
   runningOf(people: readonly string[]): Promise<readonly RunSummary[]>
 }
 
+interface Entry {
+  readonly lab: Lab
+  readonly person: string
+  readonly team: number | undefined
+}
+
 export function createLabOwners(
   store: Store,
   runs: Runs,
   warn: (error: unknown) => void,
 ): LabOwners {
   /** Ids of people, by name and start of the lab. */
-  const owners = new Map<string, { readonly lab: Lab; readonly person: string }>()
+  const owners = new Map<string, Entry>()
   let isLoaded = false
   const keyOf = ({ name, startedAt }: Lab) => `${name} ${startedAt}`
 
@@ -44,12 +52,13 @@ export function createLabOwners(
     if (isLoaded) return
     try {
       const rows = store.with((database) =>
-        database.prepare('SELECT run, started_at, person FROM lab_owners').all(),
+        database.prepare('SELECT run, started_at, person, team FROM lab_owners').all(),
       )
       for (const row of rows) {
         const lab = { name: String(row['run']), startedAt: String(row['started_at']) }
         const key = keyOf(lab)
-        if (!owners.has(key)) owners.set(key, { lab, person: String(row['person']) })
+        const team = row['team'] === null ? undefined : Number(row['team'])
+        if (!owners.has(key)) owners.set(key, { lab, person: String(row['person']), team })
       }
       isLoaded = true
     } catch (error) {
@@ -61,6 +70,10 @@ export function createLabOwners(
     of(lab) {
       load()
       return owners.get(keyOf(lab))?.person ?? OWNER.id
+    },
+    teamOf(lab) {
+      load()
+      return owners.get(keyOf(lab))?.team
     },
     areKnown() {
       load()
@@ -74,16 +87,18 @@ export function createLabOwners(
       const agent = await runs.connect(name, 'pool')
       return this.of(await agent.get<RunSummary>('/v1/run'))
     },
-    give({ name, startedAt }, person) {
+    give({ name, startedAt }, person, team) {
       // Labs without an entry are the owner's.
       if (person === OWNER.id) return
       load()
       const lab = { name, startedAt }
-      owners.set(keyOf(lab), { lab, person })
+      owners.set(keyOf(lab), { lab, person, team })
       store.change((database) =>
         database
-          .prepare('INSERT OR REPLACE INTO lab_owners (run, started_at, person) VALUES (?, ?, ?)')
-          .run(name, startedAt, person),
+          .prepare(
+            'INSERT OR REPLACE INTO lab_owners (run, started_at, person, team) VALUES (?, ?, ?, ?)',
+          )
+          .run(name, startedAt, person, team ?? null),
       )
     },
     labsOf(person) {

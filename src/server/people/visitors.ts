@@ -1,23 +1,23 @@
 /** Finds the person behind a request, and decides whether the rule of the route allows it. */
 import type { FastifyRequest } from 'fastify'
 import { HalabError, isHalabError } from '../../lib/errors.ts'
-import type { ClassBook } from '../class/book.ts'
-import type { Consents } from '../class/consents.ts'
 import { SERVER_LIMITS } from '../limits.ts'
 import { createRateLimit } from '../rate-limit.ts'
 import { noSession } from '../replies.ts'
 import type { Session, Sessions, Visit } from '../sessions.ts'
-import { may, type Access, type Subject } from './access.ts'
-import type { LabOwners } from './lab-owners.ts'
+import { may, type Access } from './access.ts'
 import type { OwnerKey } from './owner-key.ts'
 import { OWNER, type Person } from './person.ts'
+import { type Reach, reachOf, type ReachSources } from './reach.ts'
 
 /** The person who sends a request, and their session. */
 export interface Visitor {
   readonly person: Person
   readonly session: Session
-  /** Id of the person whose lab is in the request's path. */
+  /** Id of the person whose lab is in the request's path. In a team, this is the visitor, or the member who shows it. */
   readonly labOwner?: string
+  /** What the person reaches of that lab. */
+  readonly reach?: Reach
 }
 
 export interface Visitors {
@@ -31,27 +31,20 @@ export interface Visitors {
   admit(request: Visit, access: Access | undefined, run?: string): Promise<Visitor | null>
 }
 
-interface Sources {
+interface Sources extends ReachSources {
   readonly ownerKey: OwnerKey
   readonly sessions: Sessions
-  readonly classes: ClassBook
-  readonly labOwners: LabOwners
-  readonly consents: Consents
   readonly hasOwnSeat: boolean
 }
 
 export function createVisitors(sources: Sources): Visitors {
-  const { ownerKey, sessions, classes, labOwners, consents, hasOwnSeat } = sources
+  const { ownerKey, sessions, classes, hasOwnSeat } = sources
   const requests = createRateLimit(SERVER_LIMITS.requestsPerMinute)
   const find = (request: Visit): Visitor | null => {
     const session = ownerKey.find(request) ?? sessions.find(request)
     if (!session) return null
     const person = session.person === OWNER.id ? OWNER : classes.member(session.person)
     return person ? { person, session } : null
-  }
-  const labOf = async (run: string): Promise<Subject['lab']> => {
-    const owner = await labOwners.ofRunning(run)
-    return { owner, watchers: consents.watchersOf(owner) }
   }
   return {
     find,
@@ -63,26 +56,26 @@ export function createVisitors(sources: Sources): Visitors {
       if (person?.role === 'learner') requests.count(person.id)
       const classId = (person && classes.classFor(person)?.id) ?? null
       const isOwner = person?.role === 'owner'
-      const lab =
-        run === undefined
+      const reach =
+        run === undefined || person === null
           ? undefined
-          : await labOf(run).catch((error: unknown) => {
+          : await reachOf(sources, person, run).catch((error: unknown) => {
               // The original error names all running labs. Only the owner may know them.
               throw isOwner || !isUnknown(error) ? error : unknownRun(run)
             })
       // The session may have ended while the lab was being asked.
-      if (lab && !find(request)) throw noSession()
-      if (may(access, person, { classId, hasOwnSeat, ...(lab && { lab }) }))
-        return visitor && { ...visitor, ...(lab && { labOwner: lab.owner }) }
+      if (reach && !find(request)) throw noSession()
+      if (reach ? reach.may(access) : may(access, person, { classId, hasOwnSeat }))
+        return visitor && { ...visitor, ...(reach && { reach, labOwner: reach.through() }) }
       // A lab of somebody else looks like one that does not exist.
-      throw lab ? unknownRun(run ?? '') : forbidden()
+      throw reach ? unknownRun(run ?? '') : forbidden()
     },
   }
 }
 
 const isUnknown = (error: unknown): boolean => isHalabError(error) && error.code === 'unknown-run'
 
-const unknownRun = (run: string): HalabError =>
+export const unknownRun = (run: string): HalabError =>
   new HalabError('unknown-run', `You have no lab named ${run}`)
 
 const forbidden = (): HalabError =>
@@ -93,6 +86,13 @@ declare module 'fastify' {
     /** Set before any route runs, except for requests without a session. */
     visitor: Visitor | null
   }
+}
+
+/** The reach of a route whose rule is about a lab. */
+export function reachIn(request: FastifyRequest): Reach {
+  const { reach } = visitorOf(request)
+  if (!reach) throw forbidden()
+  return reach
 }
 
 /** The visitor of a route that needs a session. */

@@ -11,14 +11,14 @@ import { param } from './runs.ts'
 
 export function archiveRoutes(
   app: FastifyInstance,
-  { root, runs, labOwners }: ServerContext,
+  { root, runs, labOwners, sharing }: ServerContext,
 ): void {
   app.get('/api/archives', ALLOW.anyone, async (request) => {
     const { id, role } = visitorOf(request).person
     // The runs of a whole class are many files. Only those of the person who asks are read.
-    const own = new Set(labOwners.labsOf(id).map(({ name }) => name))
+    const own = new Set(sharing.labsOf(id).map(({ name }) => name))
     const kept = await listArchives(role === 'owner' ? undefined : own)
-    return kept.filter((run) => labOwners.of(run) === id)
+    return kept.filter((run) => sharing.peopleOf(run).includes(id))
   })
 
   app.get('/api/archives/:id', ALLOW.anyone, async (request, reply) => {
@@ -27,11 +27,11 @@ export function archiveRoutes(
     // The lab of somebody else is not asked at all: a learner's own machine could answer with a run that looks like one
     // of the owner's.
     const owner = await labOwners.ofRunning(id).catch(() => null)
-    const isOwn = owner === person.id
+    const isOwn = owner === person.id || sharing.labsOf(person.id).some(({ name }) => name === id)
     const agent = isOwn ? await runs.connect(id, 'page').catch(() => undefined) : undefined
     const { run, lines } = await openRun(id, agent)
     // A run of somebody else looks like one that does not exist.
-    if (labOwners.of(run) !== person.id) throw noArchive(id)
+    if (!sharing.peopleOf(run).includes(person.id)) throw noArchive(id)
     const head = headLine(await headOf(root, run))
     return reply
       .type('application/x-ndjson')

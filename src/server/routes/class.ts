@@ -101,7 +101,7 @@ export function classRoutes(app: FastifyInstance, context: ServerContext): void 
       const { person } = visitorOf(request)
       const learner = learnerOf(context, request)
       act(learner, person)
-      if (action === 'unwatch') context.endWatch(learner.id, person.id)
+      if (action === 'unwatch') context.sockets.endLost()
       return stateOf(context, request)
     })
 

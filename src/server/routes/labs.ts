@@ -13,7 +13,7 @@ import { visitorOf } from '../people/visitors.ts'
 
 export function labRoutes(
   app: FastifyInstance,
-  { root, runs, pool, labOwners, classLabs, closing }: ServerContext,
+  { root, runs, pool, labOwners, sharing, classLabs, closing }: ServerContext,
 ): void {
   /** Starts a lab for the owner, an instructor or a helper. They do not wait in the queue of the learners. */
   const startNow = async (wanted: StartRequest, person: Person): Promise<RunSummary> => {
@@ -57,7 +57,7 @@ export function labRoutes(
   // Labs of the pool are hidden until they are claimed.
   app.get('/api/runs', ALLOW.anyone, async (request) => {
     const { id, role } = visitorOf(request).person
-    if (role !== 'owner') return labOwners.runningOf([id])
+    if (role !== 'owner') return sharing.runningOf(id)
     return (await runs.list()).filter((run) => !isKept(run) && labOwners.of(run) === id)
   })
 
@@ -68,7 +68,7 @@ export function labRoutes(
     const { spec } = await loadLab(root, wanted.lab)
     requireEngine(spec, wanted.engine ?? 'namespaces')
     const start = person.role === 'learner' ? classLabs.start : startNow
-    return reply.code(202).send(await start(wanted, person))
+    return reply.code(202).send(sharing.withTeam(await start(wanted, person)))
   })
 }
 

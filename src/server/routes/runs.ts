@@ -3,25 +3,29 @@ import { Readable } from 'node:stream'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import type { z } from 'zod'
 import { evidenceText } from '../../evidence/recording/archives.ts'
+import { HalabError } from '../../lib/errors.ts'
+import type { TerminalSummary } from '../../wire/agent-api.ts'
 import type { AgentClient } from '../../wire/agent-client.ts'
 import type { EvidenceKind } from '../../wire/evidence.ts'
 import type { RunSummary } from '../../wire/lab.ts'
 import type { Results, TaskResult } from '../../wire/results.ts'
+import { fromSeat } from '../../wire/seats.ts'
 import type { ServerContext } from '../context.ts'
 import { ALLOW } from '../people/access.ts'
-import { visitorOf } from '../people/visitors.ts'
+import { reachIn, visitorOf } from '../people/visitors.ts'
 import { ANSWER, check, CHECK, EMPTY, EVIDENCE_QUERY, FAULT, ID, RUN, TERMINAL } from '../input.ts'
 
-const GETS = ['results', 'terminals'] as const
 const ACTIONS = ['pause', 'resume', 'reset', 'end'] as const
 
 /** These continue a paused lab. That needs CPU, and for a learner a class that has not ended. */
 const CONTINUES: ReadonlySet<string> = new Set(['resume', 'reset'])
 
 export function runRoutes(app: FastifyInstance, context: ServerContext): void {
-  const { runs, sockets, progressOf, classLabs, warn } = context
-  const agentOf = (request: FastifyRequest): Promise<AgentClient> =>
-    runs.connect(param(request, 'name', RUN), 'page')
+  const { runs, sockets, progressOf, classLabs, sharing, warn } = context
+  const agentOf = async (request: FastifyRequest): Promise<AgentClient> => {
+    const seat = reachIn(request).seat()
+    return fromSeat(await runs.connect(param(request, 'name', RUN), 'page'), seat)
+  }
   const keep = (work: () => void) => {
     try {
       work()
@@ -30,19 +34,23 @@ export function runRoutes(app: FastifyInstance, context: ServerContext): void {
     }
   }
 
-  app.get('/api/runs/:name', ALLOW['lab-viewer'], async (request) =>
-    (await agentOf(request)).get('/v1/run'),
+  app.get('/api/runs/:name', ALLOW['lab-viewer'], async (request) => {
+    const run = await (await agentOf(request)).get<RunSummary>('/v1/run')
+    return reachIn(request).isShared() ? sharing.withTeam(run) : run
+  })
+  app.get('/api/runs/:name/results', ALLOW['lab-viewer'], async (request) =>
+    (await agentOf(request)).get('/v1/results'),
   )
-  for (const path of GETS)
-    app.get(`/api/runs/:name/${path}`, ALLOW['lab-viewer'], async (request) =>
-      (await agentOf(request)).get(`/v1/${path}`),
-    )
+  app.get('/api/runs/:name/terminals', ALLOW['lab-viewer'], async (request) =>
+    reachIn(request).terminals(await (await agentOf(request)).get('/v1/terminals')),
+  )
 
   app.get('/api/runs/:name/evidence', ALLOW['lab-viewer'], async (request, reply) => {
     const { kind, from, last, follow } = check(EVIDENCE_QUERY, request.query, 'query')
-    const { person, session, labOwner } = visitorOf(request)
+    const { person, session } = visitorOf(request)
+    const isAllowed = () => reachIn(request).may('lab-viewer')
     // Before anything is awaited: the learner may end the watching in the meantime.
-    const over = sockets.follow(reply.raw, { session: session.id, person: person.id, labOwner })
+    const over = sockets.follow(reply.raw, { session: session.id, person: person.id, isAllowed })
     const agent = await agentOf(request)
     const lines = agent.evidence({
       ...(kind !== undefined && { kind: kind as EvidenceKind }),
@@ -73,7 +81,11 @@ export function runRoutes(app: FastifyInstance, context: ServerContext): void {
   app.post('/api/runs/:name/terminals/:terminal/close', ALLOW['lab-owner'], async (request) => {
     check(EMPTY, request.body)
     const terminal = param(request, 'terminal', ID)
-    return (await agentOf(request)).post(`/v1/terminals/${terminal}/close`)
+    const reach = reachIn(request)
+    if (!reach.hasTerminal(terminal))
+      throw new HalabError('unknown-terminal', `You have no terminal ${terminal}`)
+    const agent = await agentOf(request)
+    return reach.terminals(await agent.post<TerminalSummary[]>(`/v1/terminals/${terminal}/close`))
   })
 
   app.post('/api/runs/:name/faults', ALLOW['lab-owner'], async (request) => {

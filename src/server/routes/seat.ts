@@ -72,7 +72,16 @@ export function seatRoutes(app: FastifyInstance, context: ServerContext): void {
     const { watcher, allow } = check(WATCHER, request.body)
     const member = memberOf(request)
     classroom.answerWatcher(member, watcher, allow)
-    if (!allow) context.endWatch(member.id, watcher)
+    if (!allow) sockets.endLost()
+    return answer(request)
+  })
+
+  // The timeline shows what each member does, so each of them can end the watching.
+  app.post('/api/seat/team/unwatch', ALLOW.seat, (request) => {
+    const { watcher } = check(WATCHER.pick({ watcher: true }), request.body)
+    for (const member of context.sharing.teamOf(memberOf(request).id)?.members ?? [])
+      classroom.answerWatcher(member, watcher, false)
+    sockets.endLost()
     return answer(request)
   })
 
@@ -84,6 +93,8 @@ export function seatRoutes(app: FastifyInstance, context: ServerContext): void {
     const bytes = Number(request.headers['content-length'] ?? bodyLimit)
     reports.count(member.id, Math.max(1, Math.ceil(bytes / CLASS_LIMITS.reportPartBytes)))
     takeReport(context, member, readReport(request.body))
+    // A learner who continues on their own machine cannot share a lab any more.
+    void context.teams.leave(member.id)
     return reply.code(204).send()
   })
 }

@@ -6,7 +6,7 @@ import type { ServerContext } from '../context.ts'
 import { check, EMPTY, ID, RUN } from '../input.ts'
 import { SERVER_LIMITS } from '../limits.ts'
 import { ALLOW } from '../people/access.ts'
-import { visitorOf } from '../people/visitors.ts'
+import { reachIn, visitorOf } from '../people/visitors.ts'
 import { createRateLimit } from '../rate-limit.ts'
 import { param } from './runs.ts'
 
@@ -21,7 +21,7 @@ export function ticketRoutes(app: FastifyInstance, { runs, tickets }: ServerCont
     issued.count(session.id)
     const agent = await runs.connect(run, 'page')
     const open = await agent.get<TerminalSummary[]>('/v1/terminals')
-    if (!open.some(({ id }) => id === terminal))
+    if (!reachIn(request).hasTerminal(terminal) || !open.some(({ id }) => id === terminal))
       throw new HalabError('unknown-terminal', `${run} has no terminal ${terminal}`)
     // Someone who watches a learner may ask for control in the terminal. The learner decides.
     const role = person.id === labOwner ? 'learner' : 'instructor'

@@ -247,4 +247,8 @@ export const MIGRATIONS: readonly string[] = [
   UPDATE classes SET forget_at = forget_at_6;
   ALTER TABLE classes DROP COLUMN forget_at_6;
   `,
+  `
+  ALTER TABLE people ADD COLUMN team INTEGER;
+  ALTER TABLE lab_owners ADD COLUMN team INTEGER;
+  `,
 ]

@@ -1,19 +1,25 @@
 /**
  * Labs without a cluster, for tests with a whole class. Each answers on a socket of its own, like a real agent. Its one
- * terminal is a real session with a program that repeats what is typed.
+ * terminal is a real session with a program that repeats what is typed. Further terminals lead to the same session.
  */
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import { join } from 'node:path'
+import { text } from 'node:stream/consumers'
 import { WebSocketServer, type RawData, type WebSocket } from 'ws'
 import type { Pty } from '../../lab/engines/types.ts'
 import { createTerminalSession, type TerminalSession } from '../../lab/terminal/index.ts'
 import type { AgentEvent } from '../../wire/agent-api.ts'
 import type { RunSummary } from '../../wire/lab.ts'
 import type { Results } from '../../wire/results.ts'
+import { terminalId } from '../../wire/seats.ts'
 import { RUN } from '../fakes.ts'
 
 export const TERMINAL = 't1'
+
+interface Sent {
+  readonly seat?: number
+}
 
 export interface FakeLab extends AsyncDisposable {
   readonly name: string
@@ -21,6 +27,10 @@ export interface FakeLab extends AsyncDisposable {
   readonly typed: string
   /** The name that each client of its events has given. */
   readonly clients: readonly string[]
+  /** The body of each fault that was requested. */
+  readonly faults: readonly object[]
+  /** Ids of the open terminals. */
+  readonly terminals: readonly string[]
   /** Everything that the program has printed, including what it repeated. */
   readonly printed: string
   print(text: string): void
@@ -53,19 +63,40 @@ export async function startFakeLab(
     max: 1,
     tasks: [],
   }
-  const terminals = [{ id: TERMINAL, node: 'cp-1', title: 'cp-1', exited: false }]
-  const answers = new Map<string, () => unknown>([
+  const terminalOf = (id: string) => ({ id, node: 'cp-1', title: 'cp-1', exited: false })
+  let terminals = [terminalOf(TERMINAL)]
+  const faults: object[] = []
+  const publish = (event: AgentEvent) => {
+    if (event.type === 'results') results = event.results
+    const frame = JSON.stringify(event)
+    for (const page of pages) page.send(frame)
+  }
+  const openTerminal = ({ seat }: Sent): object => {
+    const opened = terminalOf(terminalId(`t${answers.size}`, seat))
+    answers.set(`POST /v1/terminals/${opened.id}/close`, () => {
+      return (terminals = terminals.filter((each) => each !== opened))
+    })
+    terminals = [...terminals, opened]
+    publish({ type: 'terminals', terminals })
+    return opened
+  }
+  const answers = new Map<string, (sent: Sent) => unknown>([
     ['GET /v1/run', () => run],
     ['POST /v1/claim', () => run],
     ['GET /v1/results', () => results],
     ['GET /v1/terminals', () => terminals],
+    ['POST /v1/terminals', openTerminal],
+    ['POST /v1/faults', (sent) => faults.push(sent)],
   ])
-  const server = createServer(({ method, url }, response) => {
+  const server = createServer((request, response) => {
+    const { method, url } = request
     // The server follows the evidence of a lab that it keeps ready, until a learner gets the lab.
     if (url?.startsWith('/v1/evidence'))
       return void response.write(`${JSON.stringify({ n: 1, kind: 'lab', state: 'paused' })}\n`)
     const answer = answers.get(`${method} ${url}`)
-    if (answer) response.end(JSON.stringify(answer()))
+    const reply = (body: string) =>
+      response.end(JSON.stringify(answer?.(JSON.parse(body || '{}') as Sent)))
+    if (answer) text(request).then(reply, () => undefined)
     else response.writeHead(404).end('{"error":{"code":"unknown-path","message":"no such path"}}')
   })
   const sockets = new WebSocketServer({ server, perMessageDeflate: false })
@@ -86,6 +117,10 @@ export async function startFakeLab(
   return {
     name,
     clients,
+    faults,
+    get terminals() {
+      return terminals.map(({ id }) => id)
+    },
     get typed() {
       return Buffer.concat(program.typed).toString()
     },
@@ -93,11 +128,7 @@ export async function startFakeLab(
       return Buffer.concat(program.printed).toString()
     },
     print: (text) => program.print(Buffer.from(text)),
-    publish(event) {
-      if (event.type === 'results') results = event.results
-      const text = JSON.stringify(event)
-      for (const page of pages) page.send(text)
-    },
+    publish,
     async [Symbol.asyncDispose]() {
       session.close()
       for (const socket of sockets.clients) socket.terminate()

@@ -8,6 +8,7 @@ import { type AddCommand, adderTo, type End, HELP_COMMAND } from '../../parsing/
 import { positiveNumber, wholeNumber } from '../../parsing/arguments.ts'
 import { endTime, rosterColumns, seatNumbers } from './arguments.ts'
 import type { OpenOptions } from './open.ts'
+import { addTeamCommands } from './teams/program.ts'
 import { courseOption } from '../../parsing/course-option.ts'
 import { servedEngineOption } from '../../parsing/engine-option.ts'
 import { FAULT_HELP, FAULT_OPTIONS, type FaultWords } from '../lab/fault-help.ts'
@@ -48,6 +49,7 @@ export function addClassCommands(command: AddCommand, io: Io, end: End): void {
   addMessages(forClass(during), io, end)
   addAccess(forClass(during), io, end)
   addLabs(during, io, end)
+  addTeamCommands(during, forClass, io, end)
   addFiles(adderTo(parent, 'People and results:'), io, end)
 }
 

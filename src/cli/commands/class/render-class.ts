@@ -1,5 +1,6 @@
 /** Formats a class as a table of its learners, those who need attention first. */
 import type { ClassState, SeatStanding, SeatTask, SeatTile } from '../../../wire/class-api.ts'
+import { teamName } from '../../../wire/teams-api.ts'
 import { clockWords, counted, minutesSince, spanWords } from '../../../lib/words.ts'
 import { type Io, paint } from '../../output/io.ts'
 import { table } from '../../output/table.ts'
@@ -86,6 +87,7 @@ function notes(seat: SeatTile, nowMs: number): readonly string[] {
   const { flag, tasks, trouble, selfReported, endsAt, standing } = seat
   const open = tasks.find(({ status }) => status !== 'pass')
   return [
+    ...(seat.team ? [teamName(seat.team)] : []),
     ...(flag?.note ? [`“${oneLine(flag.note)}”`] : []),
     ...(flag?.helper ? [`${oneLine(flag.helper)} is helping`] : []),
     ...(open?.code && standing !== 'done' ? [open.code] : []),

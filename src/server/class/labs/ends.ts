@@ -41,10 +41,12 @@ export function createEnds(options: EndsOptions): Ends {
     const record = classes.find(member.classId)
     return record !== undefined && !isOver(endOf(record, member), now())
   }
-  const actionFor = ({ learner, run }: LearnerLab): Action | undefined => {
-    if (!hasTime(learner)) return run.state === 'ready' ? PAUSE : undefined
+  const actionFor = ({ users, run }: LearnerLab): Action | undefined => {
+    const inTime = users.filter(hasTime)
+    if (inTime.length === 0) return run.state === 'ready' ? PAUSE : undefined
     // The lab of a learner who has left continues when they come back. Until then it would only take CPU time.
-    return run.paused?.by === 'class' && isHere(learner.id) && mayResume(run) ? RESUME : undefined
+    const isWanted = inTime.some(({ id }) => isHere(id))
+    return run.paused?.by === 'class' && isWanted && mayResume(run) ? RESUME : undefined
   }
 
   return {

@@ -66,7 +66,7 @@ export function fakeRuns(installer?: Runs['installer']): FakeRuns {
   }
   const at = (name: string, _client: ClientName): AgentClient => ({
     socketPath: name,
-    get: async <T>() => find(name).run as T,
+    get: async <T>(path: string) => (path === '/v1/terminals' ? [] : find(name).run) as T,
     async post<T>(path: string, body: unknown = {}) {
       asked.push(`${name} POST ${path} ${JSON.stringify(body)}`)
       actions[path]?.(find(name), body)

@@ -12,7 +12,7 @@ import type { LearnerLabs } from './learner-labs.ts'
 import { LAB_LIMITS } from './limits.ts'
 
 export interface ClassFaults {
-  /** Returns one result for each seat. */
+  /** Returns one result for each seat, but only one for the seats that share a lab. */
   inject(
     record: ClassRecord,
     request: ClassFaultRequest,
@@ -27,7 +27,7 @@ interface FaultsOptions {
 }
 
 export function createClassFaults({ classes, runs, labs }: FaultsOptions): ClassFaults {
-  /** The last fault of each learner, while the same request would be a repetition. */
+  /** The last fault of each lab, while the same request would be a repetition. */
   const latest = new Map<string, { readonly fault: string; readonly done: Promise<void> }>()
 
   async function injectInto(learner: Member, fault: FaultRequest, by: Person): Promise<void> {
@@ -43,15 +43,19 @@ export function createClassFaults({ classes, runs, labs }: FaultsOptions): Class
     classes.log(learner.classId, { at, actor: signature(by), what, about: learner.name })
   }
 
+  /** The same for all learners who work in one lab. */
+  const labKeyOf = ({ id }: Member): string => labs.current(id)?.name ?? id
+
   /** Two instructors who press the same button inject one fault, and both get its result. */
   function once(learner: Member, fault: FaultRequest, work: () => Promise<void>): Promise<void> {
     const key = JSON.stringify(fault)
-    const last = latest.get(learner.id)
+    const lab = labKeyOf(learner)
+    const last = latest.get(lab)
     if (last?.fault === key) return last.done
     const entry = { fault: key, done: work() }
-    latest.set(learner.id, entry)
+    latest.set(lab, entry)
     const forget = () => {
-      if (latest.get(learner.id) === entry) latest.delete(learner.id)
+      if (latest.get(lab) === entry) latest.delete(lab)
     }
     setTimeout(forget, LAB_LIMITS.sameFaultMs).unref()
     // After an error, the next try may succeed.
@@ -66,7 +70,12 @@ export function createClassFaults({ classes, runs, labs }: FaultsOptions): Class
       const hasLab = ({ id, report }: Member) => (report ? report.run : labs.current(id)) !== null
       const chosen =
         seats ?? learners.filter(hasLab).flatMap(({ seat }) => (seat === null ? [] : [seat]))
-      return fewAtATime([...new Set(chosen)], LAB_LIMITS.atATime, async (seat) => {
+      const keys = chosen.map((seat) => {
+        const learner = learners.find((each) => each.seat === seat)
+        return learner ? labKeyOf(learner) : seat
+      })
+      const onePerLab = chosen.filter((seat, index) => keys.indexOf(keys[index] ?? seat) === index)
+      return fewAtATime(onePerLab, LAB_LIMITS.atATime, async (seat) => {
         try {
           const learner = learners.find((each) => each.seat === seat)
           if (!learner) throw new HalabError('unknown-seat', `There is no learner on seat ${seat}`)

@@ -21,6 +21,7 @@ import type { Store } from '../../store/database.ts'
 import type { Activity } from '../activity.ts'
 import type { ClassBook } from '../book.ts'
 import type { ClassRecord } from '../records.ts'
+import type { Sharing } from '../teams/sharing.ts'
 import { requireAllowed } from './allowed.ts'
 import { createCpuRoom } from './cpu-room.ts'
 import { createEnds } from './ends.ts'
@@ -38,6 +39,8 @@ import { createSupply } from './supply.ts'
 export interface ClassLabs extends AsyncDisposable {
   /** What staff see of the labs that were started in advance. */
   stateOf(classId: string): LabsState
+  /** The running labs of a learner and of their team, as they were at the last look. */
+  runsOf(person: string): readonly RunSummary[]
   /** Starts labs in advance: as many as `count` says, or one for each learner. */
   order(record: ClassRecord, lab: string, count: number | null): Promise<void>
   /** Gives a learner a lab. Throws why not, or `lab-queued` with the learner's place in the queue. */
@@ -70,6 +73,7 @@ export interface ClassLabsOptions {
   readonly classes: ClassBook
   readonly activity: Activity
   readonly labOwners: LabOwners
+  readonly sharing: Sharing
   readonly runs: Runs
   readonly store: Store
   readonly course: readonly CourseLesson[]
@@ -86,7 +90,7 @@ export interface ClassLabsOptions {
 export function createClassLabs(options: ClassLabsOptions): ClassLabs {
   const { classes, activity, labOwners, runs, course, isHere, passedOf, now, warn } = options
   const queue = createQueue()
-  const labs = createLearnerLabs(classes, labOwners, activity, isHere)
+  const labs = createLearnerLabs(classes, options, activity, isHere)
   const cpu = createCpuRoom(runs.cpu)
   const orders = createOrders(options.store, (error) => warn(error, 'orders of labs not read'))
   const needs = createNeeds({ classes, labs, orders, queue, course, isHere })
@@ -98,7 +102,7 @@ export function createClassLabs(options: ClassLabsOptions): ClassLabs {
     labs,
     isIdle: labs.isIdle,
   })
-  const starts = createStarts({ labOwners, labs, supply, queue, cpu, outlook })
+  const starts = createStarts({ sharing: options.sharing, labs, supply, queue, cpu, outlook })
   const mayResume = (run: RunSummary) => {
     const hasRoom = cpu.inUse.some(({ name }) => name === run.name) || cpu.fitting([run.lab]) === 1
     if (hasRoom) cpu.reserve(run)
@@ -174,6 +178,7 @@ export function createClassLabs(options: ClassLabsOptions): ClassLabs {
         trouble: isOpen ? supply.trouble : null,
       }
     },
+    runsOf: labs.of,
     async order(record, lab, count) {
       if (record.closedAt !== null)
         throw new HalabError('class-closed', 'This class is closed', {

@@ -6,9 +6,13 @@ import type { Activity } from '../activity.ts'
 import type { ClassBook } from '../book.ts'
 import { CLASS_LIMITS } from '../limits.ts'
 import type { Member } from '../records.ts'
+import type { Sharing } from '../teams/sharing.ts'
 
 export interface LearnerLab {
+  /** The lab's owner. */
   readonly learner: Member
+  /** The owner, or the members of the team that shares the lab. */
+  readonly users: readonly Member[]
   readonly run: RunSummary
 }
 
@@ -17,23 +21,28 @@ export interface LearnerLabs {
   of(person: string): readonly RunSummary[]
   /** The lab that the learner used last; null if no lab of the learner is running. */
   current(person: string): RunSummary | null
-  /** Whether the lab is paused, or its learner is away, has not typed for a while, or works in another lab. */
+  /** Whether the lab is paused, or each of its users is away, has not typed for a while, or works in another lab. */
   readonly isIdle: (lab: LearnerLab) => boolean
   /** Takes note of all labs that are running on this machine. */
   see(running: readonly RunSummary[]): void
-  /** The lab belongs to this learner from now on. */
-  give(run: RunSummary, learner: Member): void
+  /** The lab belongs to this learner from now on. With `team`, the team of that number shares it. */
+  give(run: RunSummary, learner: Member, team?: number): void
 }
 
 export function createLearnerLabs(
   classes: ClassBook,
-  labOwners: LabOwners,
+  { labOwners, sharing }: { readonly labOwners: LabOwners; readonly sharing: Sharing },
   activity: Activity,
   isHere: (person: string) => boolean,
 ): LearnerLabs {
   let all: readonly LearnerLab[] = []
+  const labOf = (run: RunSummary, learner: Member): LearnerLab => ({
+    learner,
+    run,
+    users: sharing.teamOfLab(run)?.members ?? [learner],
+  })
   const of = (person: string) =>
-    all.filter(({ learner }) => learner.id === person).map(({ run }) => run)
+    all.filter(({ users }) => users.some(({ id }) => id === person)).map(({ run }) => run)
   const current = (person: string) => {
     const latest = activity.of(person).results?.name
     const runs = of(person).toSorted((a, b) => since(a).localeCompare(since(b)))
@@ -45,23 +54,25 @@ export function createLearnerLabs(
     },
     of,
     current,
-    isIdle({ learner: { id }, run }) {
+    isIdle({ users, run }) {
       // A prepared lab is still paused for a moment after its learner has got it.
       if (run.state === 'paused') return run.paused?.by !== 'pool'
       if (isBooting(run)) return false
-      const usedMs = Math.max(activity.of(id).activeAtMs ?? 0, Date.parse(since(run)))
-      const isQuiet = Date.now() - usedMs > CLASS_LIMITS.idleMs
-      return isQuiet || !isHere(id) || current(id)?.name !== run.name
+      return users.every(({ id }) => {
+        const usedMs = Math.max(activity.of(id).activeAtMs ?? 0, Date.parse(since(run)))
+        const isQuiet = Date.now() - usedMs > CLASS_LIMITS.idleMs
+        return isQuiet || !isHere(id) || current(id)?.name !== run.name
+      })
     },
     see(running) {
       all = running.flatMap((run) => {
         const learner = classes.member(labOwners.of(run))
-        return learner?.role === 'learner' ? [{ learner, run }] : []
+        return learner?.role === 'learner' ? [labOf(run, learner)] : []
       })
     },
-    give(run, learner) {
-      labOwners.give(run, learner.id)
-      all = [...all, { learner, run }]
+    give(run, learner, team) {
+      labOwners.give(run, learner.id, team)
+      all = [...all, labOf(run, learner)]
     },
   }
 }

@@ -1,7 +1,7 @@
 /** Computes which labs the open classes need right now, from everything that the server knows about them. */
 import type { CourseLesson } from '../../pool/course.ts'
 import type { ClassBook } from '../book.ts'
-import type { ClassRecord } from '../records.ts'
+import type { ClassRecord, Member } from '../records.ts'
 import { demandsOf, type Demands } from './demands.ts'
 import type { LearnerLabs } from './learner-labs.ts'
 import type { Orders } from './orders.ts'
@@ -30,6 +30,12 @@ export function createNeeds(options: NeedsOptions): Needs {
   let passed: ReadonlyMap<string, readonly string[]> = new Map()
   const running = (person: string) => labs.of(person).map(({ lab }) => lab)
 
+  /** The labs that each of these learners is running or has passed. */
+  const servedOf = (party: readonly Member[]): ReadonlySet<string> => {
+    const each = party.map(({ id }) => [...(passed.get(id) ?? []), ...running(id)])
+    return new Set(each.flat().filter((lab) => each.every((served) => served.includes(lab))))
+  }
+
   const waiting = () =>
     queue.list().filter(({ person, lab, isPaused }) => isPaused ?? !running(person).includes(lab))
 
@@ -38,17 +44,19 @@ export function createNeeds(options: NeedsOptions): Needs {
     const own = queued.filter(({ person }) => classes.member(person)?.classId === record.id)
     const learners = classes.learners(record.id)
     const onServer = learners.filter(({ report }) => report === null)
+    // A team needs one lab.
+    const parties = [...Map.groupBy(onServer, ({ id, team }) => team ?? id).values()]
     const seats = Math.min(record.seatLimit, classes.rosterSize(record.id) ?? Infinity)
     const ordered = orders.of(record.id)
     const { firm, soft } = demandsOf({
       waiting: own.map(({ lab }) => lab),
       lessonLab: course.find(({ id }) => id === record.lesson)?.lab ?? null,
       orders: ordered,
-      learners: onServer.map(({ id }) => ({
-        isHere: isHere(id),
-        served: new Set([...(passed.get(id) ?? []), ...running(id)]),
+      learners: parties.map((party) => ({
+        isHere: party.some(({ id }) => isHere(id)),
+        served: servedOf(party),
       })),
-      expected: record.isLms ? onServer.length : seats - (learners.length - onServer.length),
+      expected: record.isLms ? parties.length : seats - (learners.length - parties.length),
     })
     // Learners of a platform's course come over weeks, so labs wait for absent ones only if an instructor orders that.
     const waitsForAbsent = !record.isLms || ordered.some(({ count }) => count !== 0)

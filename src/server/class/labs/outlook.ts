@@ -9,8 +9,8 @@ import type { Supply } from './supply.ts'
 export interface Outlook {
   /** Whether the CPU has room for this learner's lab, and for those of all who came earlier. */
   hasCpu(mine: Waiting): boolean
-  /** The error `lab-queued`, with the learner's place and what to expect. */
-  queued(mine: Waiting): HalabError
+  /** The error `lab-queued`, with the learner's place and what to expect. `asker` may be a teammate of that learner. */
+  queued(mine: Waiting, asker: string): HalabError
 }
 
 interface OutlookOptions {
@@ -32,7 +32,9 @@ export function createOutlook({ waiting, cpu, supply, labs, isIdle }: OutlookOpt
   const labsOf = (line: readonly Waiting[]) => line.map(({ lab }) => lab)
   const among = (filling: readonly LearnerLab[], person: string): Pick<Full, 'idle' | 'own'> => ({
     idle: filling.filter(isIdle).length,
-    own: filling.filter(({ learner }) => learner.id === person).map(({ run }) => run.name),
+    own: filling
+      .filter(({ users }) => users.some(({ id }) => id === person))
+      .map(({ run }) => run.name),
   })
 
   return {
@@ -40,7 +42,7 @@ export function createOutlook({ waiting, cpu, supply, labs, isIdle }: OutlookOpt
       const line = upTo(mine)
       return cpu.fitting(labsOf(line)) === line.length
     },
-    queued(mine) {
+    queued(mine, asker) {
       const line = upTo(mine)
       const place = line.length
       const fitting = cpu.fitting(labsOf(line))
@@ -51,14 +53,14 @@ export function createOutlook({ waiting, cpu, supply, labs, isIdle }: OutlookOpt
         return queuedForRoom(place, {
           lacks: 'memory',
           labs: count,
-          ...among(labs.all, mine.person),
+          ...among(labs.all, asker),
         })
       }
       if (fitting === place) return queuedForStart(place, supply.waitMs(starts))
       const names = new Set(cpu.inUse.map(({ name }) => name))
       const running = labs.all.filter(({ run }) => names.has(run.name))
       const count = names.size + fitting
-      return queuedForRoom(place, { lacks: 'cpu', labs: count, ...among(running, mine.person) })
+      return queuedForRoom(place, { lacks: 'cpu', labs: count, ...among(running, asker) })
     },
   }
 }

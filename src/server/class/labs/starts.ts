@@ -3,9 +3,9 @@ import { HalabError, receivedError } from '../../../lib/errors.ts'
 import { pause } from '../../../lib/polling.ts'
 import type { RunSummary } from '../../../wire/lab.ts'
 import type { StartRequest } from '../../../wire/server-api.ts'
-import type { LabOwners } from '../../people/lab-owners.ts'
 import type { KeptLab } from '../../pool/kept-lab.ts'
 import type { Member } from '../records.ts'
+import { idsOf, type Sharing, type Team } from '../teams/sharing.ts'
 import type { CpuRoom } from './cpu-room.ts'
 import type { LearnerLabs } from './learner-labs.ts'
 import { LAB_LIMITS } from './limits.ts'
@@ -15,8 +15,9 @@ import type { Supply } from './supply.ts'
 
 export interface Starts {
   /**
-   * Returns the learner's lab, which may still be starting. If the learner is already running this lab, it is that one,
-   * because both devices of a learner may ask for it. Throws `too-many-labs`, `too-many`, `lab-queued`, or the reason why
+   * Returns the learner's lab, which may still be starting. If the learner or their team is already running this lab,
+   * it is that one, because both devices of a learner, or two members, may ask for it.
+   * Throws `too-many-labs`, `too-many`, `lab-queued`, or the reason why
    * the lab could not be started.
    */
   start(learner: Member, request: StartRequest): Promise<RunSummary>
@@ -25,7 +26,7 @@ export interface Starts {
 }
 
 interface StartsOptions {
-  readonly labOwners: LabOwners
+  readonly sharing: Sharing
   readonly labs: LearnerLabs
   readonly supply: Supply
   readonly queue: Queue
@@ -34,67 +35,77 @@ interface StartsOptions {
 }
 
 export function createStarts(options: StartsOptions): Starts {
-  const { labOwners, labs, supply, queue, cpu, outlook } = options
+  const { sharing, labs, supply, queue, cpu, outlook } = options
   /**
-   * The last request of each learner, and how many are not answered yet. The next one waits for it, so that it sees the
+   * The last request of each learner or team, and how many are not answered yet. The next one waits for it, so that it sees the
    * lab that the last one started.
    */
   const turns = new Map<string, { readonly last: Promise<unknown>; readonly count: number }>()
 
   /** Claims a lab. Returns undefined if it is not available any more, and throws if it does not answer yet. */
-  async function take(lab: KeptLab, learner: Member): Promise<RunSummary | undefined> {
+  async function take(lab: KeptLab, learner: Member, team?: Team): Promise<RunSummary | undefined> {
     const run = await answerOf(lab)
     if (!run || !supply.remove(lab, run)) return undefined
     // The lab gets its owner first. If the server is killed in between, the lab still ends with the server.
-    labs.give(run, learner)
+    // A learner who has left the team in the meantime gets a lab of their own.
+    const isInTeam = sharing.teamOf(learner.id)?.number === team?.number
+    labs.give(run, learner, isInTeam ? team?.number : undefined)
     cpu.reserve(run)
     return (await lab.claim())?.get<RunSummary>('/v1/run')
   }
 
-  async function start(learner: Member, { lab }: StartRequest): Promise<RunSummary> {
-    const mine = await labOwners.runningOf([learner.id])
+  /** A team has one place in the queue, under the member who has asked first. */
+  const placeOf = (people: readonly string[], lab: string): string | undefined =>
+    queue.list().find((each) => each.lab === lab && !each.isPaused && people.includes(each.person))
+      ?.person
+
+  async function start(learner: Member, { lab }: StartRequest, team?: Team): Promise<RunSummary> {
+    const mine = await sharing.runningOf(learner.id)
     const same = mine.find((run) => run.lab === lab && run.state !== 'failed')
     if (same) return same
     if (mine.length >= LAB_LIMITS.labsPerLearner) throw tooMany(mine)
-    const waiting = { person: learner.id, lab }
+    const person = placeOf(idsOf(team) ?? [], lab) ?? learner.id
+    const waiting = { person, lab }
     queue.ask(waiting)
     await supply.advance()
     while (outlook.hasCpu(waiting)) {
       // Those who came earlier get the labs that are ready first.
-      const found = supply.of(lab)[queue.before(learner.id, lab)]
+      const found = supply.of(lab)[queue.before(person, lab)]
       if (!found) break
-      const run = await take(found, learner)
+      const run = await take(found, learner, team)
       if (run) {
-        queue.leave(learner.id, lab)
+        queue.leave(person, lab)
         return run
       }
     }
     const failure = supply.failureOf(lab)
     if (failure) {
-      queue.leave(learner.id, lab)
+      queue.leave(person, lab)
       throw receivedError(failure)
     }
-    throw outlook.queued(waiting)
+    throw outlook.queued(waiting, learner.id)
   }
 
   return {
-    admit(person, run) {
+    admit(asker, run) {
       // The lab still has its share if it was paused a moment ago, or if another page is already resuming it.
       if (cpu.inUse.some(({ name }) => name === run.name)) return cpu.reserve(run)
+      const [person = asker] = sharing.peopleOf(run)
       const waiting = { person, lab: run.lab, isPaused: true } as const
       queue.ask(waiting)
-      if (!outlook.hasCpu(waiting)) throw outlook.queued(waiting)
+      if (!outlook.hasCpu(waiting)) throw outlook.queued(waiting, asker)
       queue.leave(person, run.lab)
       cpu.reserve(run)
     },
     async start(learner, request) {
-      const { id } = learner
+      const team = sharing.teamToStart(learner)
+      const id = team ? `${learner.classId} ${team.number}` : learner.id
       const { last, count } = turns.get(id) ?? { last: Promise.resolve(), count: 0 }
       if (count >= LAB_LIMITS.requestsPerLearner)
         throw new HalabError('too-many', 'You have already asked for a lab several times', {
           hint: 'Wait for the first answer.',
         })
-      const turn = last.then(() => start(learner, request))
+      const turn = last.then(() => start(learner, request, team))
       turns.set(id, { last: turn.catch(() => undefined), count: count + 1 })
       try {
         return await turn

@@ -13,6 +13,8 @@ import { createClassroom } from '../classroom.ts'
 import { createConsents } from '../consents.ts'
 import { createJoining } from '../joining.ts'
 import type { Member } from '../records.ts'
+import { createTeams } from '../teams/index.ts'
+import { createSharing } from '../teams/sharing.ts'
 import { fakeRuns } from './fake-runs.ts'
 import { createClassLabs } from './index.ts'
 import { LAB_LIMITS } from './limits.ts'
@@ -36,8 +38,12 @@ function serve(folder: string, fake: ReturnType<typeof fakeRuns>, cores: number)
   const labOwners = createLabOwners(store, fake.runs, fail)
   const machine = { freeBytes: 64 * GIB, away: new Set<string>(), warnings: [] as string[] }
   const activity = createActivity()
+  const sharing = createSharing(classes, labOwners)
+  const sockets = { endLost: () => undefined }
+  const teams = createTeams({ classes, sharing, labOwners, runs: fake.runs, sockets, warn: fail })
   const labs = createClassLabs({
     classes,
+    sharing,
     labOwners,
     store,
     activity,
@@ -56,7 +62,7 @@ function serve(folder: string, fake: ReturnType<typeof fakeRuns>, cores: number)
   }
   const classroom = createClassroom(classes, createConsents(), () => new Date())
   const joining = createJoining(classes, () => new Date())
-  return { classes, classroom, joining, labs, labOwners, activity, machine, close }
+  return { classes, classroom, joining, labs, labOwners, sharing, teams, activity, machine, close }
 }
 
 export function open(cores = 4, parts: Pick<Runs, 'installer' | 'cpu'> = {}, seats = 5) {

@@ -1,0 +1,33 @@
+/** Changes the teams of a class, and prints them. */
+import type { ClassState } from '../../../../wire/class-api.ts'
+import { teamName, teamsAmong } from '../../../../wire/teams-api.ts'
+import { EXIT } from '../../../exit.ts'
+import { type Io, print, printJson } from '../../../output/io.ts'
+import { table } from '../../../output/table.ts'
+import { connectClass } from '../connect.ts'
+import { oneLine } from '../words.ts'
+
+export async function listTeams(id: string | undefined, io: Io): Promise<number> {
+  return printTeams(await (await connectClass(id)).state(), io)
+}
+
+/** `path` is below `/api/class/teams`. */
+export async function changeTeams(
+  id: string | undefined,
+  path: string,
+  body: object,
+  io: Io,
+): Promise<number> {
+  return printTeams(await (await connectClass(id)).post<ClassState>(`/teams${path}`, body), io)
+}
+
+function printTeams({ seats }: ClassState, io: Io): number {
+  const teams = teamsAmong(seats)
+  const rows = teams.map(({ number, members }) => [
+    teamName(number),
+    members.map(({ seat, name }) => `${oneLine(name)} (seat ${seat})`).join(', '),
+  ])
+  if (io.json) printJson(io, teams)
+  else print(io, rows.length > 0 ? table(rows) : 'This class has no teams.')
+  return EXIT.done
+}
