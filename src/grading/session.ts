@@ -45,7 +45,7 @@ export interface GradingSession {
    * Records an answer, grades the task, and counts an attempt if the answer was understood. Throws `unknown-task`,
    * `not-a-question`, `lab-not-ready`, `bad-answer`.
    */
-  answer(task: string, value: string): Promise<TaskResult>
+  answer(task: string, value: string, seat?: number): Promise<TaskResult>
   /** The next hint for the task's present reason code. Throws `unknown-task`, `already-passed`, `no-hint`. */
   hint(task: string): Hint
   /** The results of the last grading. */
@@ -232,7 +232,7 @@ export function createGradingSession(options: GradingSessionOptions): GradingSes
         return gradeNow(named)
       })
     },
-    async answer(id, value) {
+    async answer(id, value, seat) {
       const state = stateOf(id)
       const task = spec.tasks.find((each) => each.id === id)
       if (task?.kind !== 'question') {
@@ -256,7 +256,7 @@ export function createGradingSession(options: GradingSessionOptions): GradingSes
       // that.
       const replaces = options.countsLastAnswer?.() ?? false
       const isLater = hasPassed(id) && !replaces
-      record({ kind: 'answer', task: id, value: value.trim() })
+      record({ kind: 'answer', task: id, value: value.trim(), ...(seat && { seat }) })
       return inTurn(async () => {
         if (replaces) {
           state.score = initialTaskScore()

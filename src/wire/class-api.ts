@@ -61,6 +61,7 @@ import type { Ledger } from './homework-api.ts'
 import type { SendingSummary } from './outbox-api.ts'
 import type { PersonSummary, Role } from './person.ts'
 import type { ProgressFile } from './server-api.ts'
+import type { SeatTeam } from './teams-api.ts'
 
 export interface JoinInfo {
   /** Whether a class is open and has not been locked. */
@@ -117,6 +118,7 @@ export interface SeatState extends ClassTime {
   readonly labPlace?: number
   /** How many assignments the class has. Absent if it has none. */
   readonly assignments?: number
+  readonly team?: SeatTeam | undefined
 }
 
 export interface ClassMessage {
@@ -195,6 +197,8 @@ export interface SeatTile {
   readonly watching: Watcher['state'] | null
   /** True if the results come from the learner's own machine, where they cannot be checked. */
   readonly selfReported: boolean
+  /** Number of the learner's team. */
+  readonly team?: number | undefined
   /** The learner's own end, if it is later than that of the class. */
   readonly endsAt: string | null
   /** What keeps the learner's lab from working, such as a full disk. */
@@ -310,6 +314,7 @@ export interface ClassFaultRequest extends FaultOptions {
   /** Absent: every learner who has a running lab. */
   readonly seats?: readonly number[]
 }
+/** A team's lab has one result, under the first of its chosen seats. */
 export interface ClassFaultResult {
   readonly seat: number
   /** Absent if the fault was injected. */
@@ -412,6 +417,8 @@ export interface ClassFilePerson {
   /** Digest of the return code, so that return codes still work on the other machine. */
   readonly returnDigest: string | null
   readonly selfReported: boolean
+  /** Number of the learner's team. */
+  readonly team?: number | undefined
   /** What the roster knows about this person; null if they are not in it. */
   readonly roster: RosterPerson | null
   readonly progress: ProgressFile

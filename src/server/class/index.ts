@@ -27,6 +27,9 @@ import { createClassLabs } from './labs/index.ts'
 import { createOwnMachines } from './own-machines.ts'
 import type { ClassParts } from './parts.ts'
 import { classState, seatState, type ClassSources } from './state.ts'
+import { createTeams } from './teams/index.ts'
+import { seatTeam } from './teams/seat-team.ts'
+import { createSharing } from './teams/sharing.ts'
 
 interface ClassOptions {
   readonly root: string
@@ -52,9 +55,12 @@ export function createClassParts(options: ClassOptions): ClassParts {
   const classes = createClassBook(store, (error) => warn(error, 'classes not read'))
   const consents = createConsents()
   const activity = createActivity()
+  const sharing = createSharing(classes, labOwners)
+  const teams = createTeams({ ...options, classes, sharing })
   const classLabs = createClassLabs({
     ...options,
     classes,
+    sharing,
     activity,
     cores: coresHere(),
     isHere: (person) => sockets.openOf(person) > 0,
@@ -84,6 +90,7 @@ export function createClassParts(options: ClassOptions): ClassParts {
     socketsOf: (person) => sockets.openOf(person),
     labsOf: classLabs.stateOf,
     labPlaceOf: classLabs.placeOf,
+    teamOf: (person) => seatTeam({ sharing, consents, classLabs }, person),
     sendingOf: options.sendingOf,
     ...createLabTexts(() => loadLabs(root)),
     runsOf: (person) => labOwners.labsOf(person).map(({ name }) => name),
@@ -119,6 +126,7 @@ export function createClassParts(options: ClassOptions): ClassParts {
       sessions,
       sockets,
       warn,
+      teams,
       labs: classLabs,
       now: Date.now,
     }),
@@ -129,7 +137,8 @@ export function createClassParts(options: ClassOptions): ClassParts {
       ownersFor: (person) => [person],
     }),
     ownMachines: createOwnMachines(classes),
-    endWatch: (learner, watcher) => sockets.endWatch(watcher, learner),
+    teams,
+    sharing,
     // Each Pod has a user namespace of its own.
     requireSeparateLabs: options.runs.roomInCluster ? async () => undefined : requireSeparateLabs,
     warningsFor: async (seats) =>

@@ -14,6 +14,7 @@ import type { SendingSummary } from '../../wire/outbox-api.ts'
 import type { Results } from '../../wire/results.ts'
 import { hasFinished } from '../../wire/lesson-parts.ts'
 import type { Progress } from '../../wire/server-api.ts'
+import type { SeatTeam } from '../../wire/teams-api.ts'
 import type { Person } from '../people/person.ts'
 import type { CourseLesson } from '../pool/course.ts'
 import type { FindProgress } from '../store/class-progress.ts'
@@ -48,6 +49,7 @@ export interface ClassSources extends LabTexts {
   readonly socketsOf: (person: string) => number
   readonly labsOf: (classId: string) => ClassLabs
   readonly labPlaceOf?: (person: string) => number | undefined
+  readonly teamOf: (person: string) => SeatTeam | undefined
   readonly sendingOf: (classId: string) => SendingSummary | undefined
   /** Names of the labs that the person has started on this server, running or not. */
   readonly runsOf: (person: string) => readonly string[]
@@ -117,6 +119,7 @@ export function seatState(sources: ClassSources, record: ClassRecord, member: Me
     place: member.flag ? waiting.indexOf(member.flag.at) + 1 : null,
     watchers: consents.of(member.id),
     assignments: sources.homework.count(record.id),
+    team: sources.teamOf(member.id),
   }
 }
 
@@ -166,7 +169,11 @@ function tileOf(
             isTried: current.isTried,
             spentMs: now() - Math.max(progressAtMs, readyAtMs),
             tries: Math.max(0, ...doing.tries.values()),
-            othersMs: activity.timesMs(lab, current.id, (id) => book.member(id)?.classId === record.id),
+            othersMs: activity.timesMs(
+              lab,
+              current.id,
+              (id) => book.member(id)?.classId === record.id,
+            ),
             plannedMs: outline ? (outline.minutes * 60_000) / outline.tasks.length : 0,
           }
         : null,
@@ -187,6 +194,7 @@ function tileOf(
     flag,
     watching: consent?.state ?? null,
     selfReported: member.report !== null,
+    team: member.team,
     endsAt: member.endsAt,
     trouble: doing.run?.error?.message ?? doing.run?.unwritten?.message ?? null,
   }

@@ -54,6 +54,7 @@ function memberOf(person: ClassFilePerson, classId: string, roster: number | nul
     returnDigest,
     classId,
     roster,
+    team: person.team,
     endsAt: null,
     flag: null,
     report: selfReported ? report : null,

@@ -11,15 +11,15 @@ import { param } from './runs.ts'
 
 export function archiveRoutes(
   app: FastifyInstance,
-  { root, runs, labOwners, homework }: ServerContext,
+  { root, runs, labOwners, sharing, homework }: ServerContext,
 ): void {
   app.get('/api/archives', ALLOW.anyone, async (request) => {
     const { id, role } = visitorOf(request).person
     // The runs of a whole class are many files. Only those of the person who asks are read.
-    const own = new Set(labOwners.labsOf(id).map(({ name }) => name))
+    const own = new Set(sharing.labsOf(id).map(({ name }) => name))
     const kept = await listArchives(role === 'owner' ? undefined : own)
     const closed = homework.exams.closedTo(visitorOf(request).person)
-    return kept.filter((run) => labOwners.of(run) === id && !closed.includes(run.lab))
+    return kept.filter((run) => sharing.peopleOf(run).includes(id) && !closed.includes(run.lab))
   })
 
   app.get('/api/archives/:id', ALLOW.anyone, async (request, reply) => {
@@ -28,11 +28,11 @@ export function archiveRoutes(
     // The lab of somebody else is not asked at all: a learner's own machine could answer with a run that looks like one
     // of the owner's.
     const owner = await labOwners.ofRunning(id).catch(() => null)
-    const isOwn = owner === person.id
+    const isOwn = owner === person.id || sharing.labsOf(person.id).some(({ name }) => name === id)
     const agent = isOwn ? await runs.connect(id, 'page').catch(() => undefined) : undefined
     const { run, lines } = await openRun(id, agent)
     // A run of somebody else looks like one that does not exist.
-    if (labOwners.of(run) !== person.id) throw noArchive(id)
+    if (!sharing.peopleOf(run).includes(person.id)) throw noArchive(id)
     homework.exams.requireOpen(person, run.lab)
     const head = headLine(await headOf(root, run))
     return reply

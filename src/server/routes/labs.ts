@@ -13,7 +13,7 @@ import { visitorOf } from '../people/visitors.ts'
 
 export function labRoutes(
   app: FastifyInstance,
-  { root, runs, pool, labOwners, classLabs, homework, closing }: ServerContext,
+  { root, runs, pool, labOwners, sharing, classLabs, homework, closing }: ServerContext,
 ): void {
   /** Starts a lab for the owner, an instructor or a helper. They do not wait in the queue of the learners. */
   const startNow = async (wanted: StartRequest, person: Person): Promise<RunSummary> => {
@@ -58,7 +58,7 @@ export function labRoutes(
   app.get('/api/runs', ALLOW.anyone, async (request) => {
     const { person } = visitorOf(request)
     const { id, role } = person
-    if (role !== 'owner') return homework.exams.shownTo(person, await labOwners.runningOf([id]))
+    if (role !== 'owner') return homework.exams.shownTo(person, await sharing.runningOf(id))
     return (await runs.list()).filter((run) => !isKept(run) && labOwners.of(run) === id)
   })
 
@@ -70,7 +70,7 @@ export function labRoutes(
     requireEngine(spec, wanted.engine ?? 'namespaces')
     homework.exams.requireOpen(person, wanted.lab)
     const start = person.role === 'learner' ? classLabs.start : startNow
-    return reply.code(202).send(await start(wanted, person))
+    return reply.code(202).send(sharing.withTeam(await start(wanted, person)))
   })
 }
 

@@ -295,5 +295,7 @@ export const MIGRATIONS: readonly string[] = [
     content TEXT NOT NULL,
     PRIMARY KEY (person, lab)
   ) STRICT;
+  ALTER TABLE people ADD COLUMN team INTEGER;
+  ALTER TABLE lab_owners ADD COLUMN team INTEGER;
   `,
 ]

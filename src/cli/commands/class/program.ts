@@ -10,6 +10,7 @@ import { dailyHours, endTime, rosterColumns, seatNumbers, timerMinutes } from '.
 import { addDays } from './days-program.ts'
 import { addAssignmentCommands } from './homework/program.ts'
 import type { OpenOptions } from './open.ts'
+import { addTeamCommands } from './teams/program.ts'
 import { courseOption } from '../../parsing/course-option.ts'
 import { servedEngineOption } from '../../parsing/engine-option.ts'
 import { FAULT_HELP, FAULT_OPTIONS, type FaultWords } from '../lab/fault-help.ts'
@@ -53,6 +54,7 @@ export function addClassCommands(command: AddCommand, io: Io, end: End): void {
   addAccess(forClass(during), io, end)
   addSeats(forClass(during), io, end)
   addLabs(during, io, end)
+  addTeamCommands(during, forClass, io, end)
   addFiles(adderTo(parent, 'People and results:'), io, end)
   addAssignmentCommands(adderTo(parent, 'People and results:'), forClass, io, end)
 }

@@ -1,6 +1,7 @@
 /** Formats a class as a table of its learners, those who need attention first. */
 import type { ClassState, SeatStanding, SeatTask, SeatTile } from '../../../wire/class-api.ts'
 import { reasonPlace, taskTitle } from '../../../wire/task-words.ts'
+import { teamName } from '../../../wire/teams-api.ts'
 import { clockWords, counted, minutesSince, spanWords } from '../../../lib/words.ts'
 import { type Io, paint } from '../../output/io.ts'
 import { table } from '../../output/table.ts'
@@ -107,6 +108,7 @@ function row(seat: SeatTile, io: Io, nowMs: number): readonly string[] {
 function notes(seat: SeatTile, nowMs: number): readonly string[] {
   const { flag, current, trouble, selfReported, endsAt, standing } = seat
   return [
+    ...(seat.team ? [teamName(seat.team)] : []),
     ...(current && standing !== 'done'
       ? [oneLine(`task ${current.number} of “${current.labTitle}”`)]
       : []),

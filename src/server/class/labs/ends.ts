@@ -77,10 +77,11 @@ export function createEnds(options: EndsOptions): Ends {
       })
     },
     async pauseAndResume(labs) {
-      const over = labs.filter(({ learner, run }) => run.state === 'ready' && !hasTime(learner))
+      const over = labs.filter(({ users, run }) => run.state === 'ready' && !users.some(hasTime))
       // The lab of a learner who has left continues when they come back. Until then it would only take CPU time.
       const wanted = labs.filter(
-        ({ learner, run }) => run.paused?.by === 'class' && isHere(learner.id) && hasTime(learner),
+        ({ users, run }) =>
+          run.paused?.by === 'class' && users.some((user) => isHere(user.id) && hasTime(user)),
       )
       const resumed = mayResume(wanted).map(({ run }) => run)
       const paused = over.length > 0 ? over.map(({ run }) => run) : [givingWay() ?? []].flat()

@@ -21,6 +21,7 @@ import type { Store } from '../../store/database.ts'
 import type { Activity } from '../activity.ts'
 import type { ClassBook } from '../book.ts'
 import type { ClassRecord } from '../records.ts'
+import type { Sharing } from '../teams/sharing.ts'
 import { requireAllowed } from './allowed.ts'
 import { createCpuRoom } from './cpu-room.ts'
 import { createEnds } from './ends.ts'
@@ -40,6 +41,8 @@ export interface ClassLabs extends AsyncDisposable {
   stateOf(classId: string): LabsState
   /** The learner's place in the queue, if a lab that the server has paused is waiting there. */
   placeOf(person: string): number | undefined
+  /** The running labs of a learner and of their team, as they were at the last look. */
+  runsOf(person: string): readonly RunSummary[]
   /** Starts labs in advance: as many as `count` says, or one for each learner. */
   order(record: ClassRecord, lab: string, count: number | null): Promise<void>
   /** Gives a learner a lab. Throws why not, or `lab-queued` with the learner's place in the queue. */
@@ -72,6 +75,7 @@ export interface ClassLabsOptions {
   readonly classes: ClassBook
   readonly activity: Activity
   readonly labOwners: LabOwners
+  readonly sharing: Sharing
   readonly runs: Runs
   readonly store: Store
   readonly course: readonly CourseLesson[]
@@ -87,7 +91,7 @@ export interface ClassLabsOptions {
 
 export function createClassLabs(options: ClassLabsOptions): ClassLabs {
   const { classes, activity, labOwners, runs, course, isHere, passedOf, now, warn } = options
-  const labs = createLearnerLabs(classes, labOwners, activity, isHere)
+  const labs = createLearnerLabs(classes, options, activity, isHere)
   const cpu = createCpuRoom(runs.cpu)
   const orders = createOrders(options.store, (error) => warn(error, 'orders of labs not read'))
   const needs = createNeeds({ classes, labs, orders, cpu, course, isHere, now })
@@ -99,7 +103,14 @@ export function createClassLabs(options: ClassLabsOptions): ClassLabs {
     labs,
     isIdle: labs.isIdle,
   })
-  const starts = createStarts({ labOwners, labs, supply, queue: needs.queue, cpu, outlook })
+  const starts = createStarts({
+    sharing: options.sharing,
+    labs,
+    supply,
+    queue: needs.queue,
+    cpu,
+    outlook,
+  })
   const givingWay = createGivingWay({ needs, labs, cpu, supply, now })
   const ends = createEnds({ ...options, mayResume: starts.admitAll, givingWay })
   const faults = createClassFaults({ classes, runs, labs })
@@ -188,10 +199,15 @@ export function createClassLabs(options: ClassLabsOptions): ClassLabs {
       }
     },
     placeOf(person) {
-      if (!labs.of(person).some(({ paused }) => paused?.by === 'class')) return undefined
-      const index = needs.waiting().findIndex((each) => each.person === person && each.isPaused)
+      const stopped = labs.of(person).find(({ paused }) => paused?.by === 'class')
+      if (!stopped) return undefined
+      const people = options.sharing.peopleOf(stopped)
+      const index = needs
+        .waiting()
+        .findIndex((each) => people.includes(each.person) && each.isPaused)
       return index === -1 ? undefined : index + 1
     },
+    runsOf: labs.of,
     async order(record, lab, count) {
       if (record.closedAt !== null)
         throw new HalabError('class-closed', 'This class is closed', {

@@ -4,7 +4,7 @@ import type { CourseLesson } from '../../pool/course.ts'
 import type { KeptLab } from '../../pool/kept-lab.ts'
 import type { ClassBook } from '../book.ts'
 import { dayOf } from '../days/index.ts'
-import type { ClassRecord } from '../records.ts'
+import type { ClassRecord, Member } from '../records.ts'
 import type { CpuRoom } from './cpu-room.ts'
 import { demandsOf, type Demands } from './demands.ts'
 import type { LearnerLabs } from './learner-labs.ts'
@@ -51,6 +51,12 @@ export function createNeeds(options: NeedsOptions): Needs {
   let passed: ReadonlyMap<string, readonly string[]> = new Map()
   const running = (person: string) => labs.of(person).map(({ lab }) => lab)
 
+  /** The labs that each of these learners is running or has passed. */
+  const servedOf = (party: readonly Member[]): ReadonlySet<string> => {
+    const each = party.map(({ id }) => [...(passed.get(id) ?? []), ...running(id)])
+    return new Set(each.flat().filter((lab) => each.every((served) => served.includes(lab))))
+  }
+
   const inUse = () => {
     const names = new Set(cpu.inUse.map(({ name }) => name))
     return labs.all.filter(({ run }) => names.has(run.name)).map(({ learner }) => learner)
@@ -71,6 +77,8 @@ export function createNeeds(options: NeedsOptions): Needs {
     const own = queued.filter(({ classId }) => classId === record.id)
     const learners = classes.learners(record.id)
     const onServer = learners.filter(({ report }) => report === null)
+    // A team needs one lab.
+    const parties = [...Map.groupBy(onServer, ({ id, team }) => team ?? id).values()]
     const seats = Math.min(record.seatLimit, classes.rosterSize(record.id) ?? Infinity)
     const ordered = orders.of(record.id)
     const isPaused = dayOf(record, now()).continuesAt !== undefined
@@ -78,11 +86,11 @@ export function createNeeds(options: NeedsOptions): Needs {
       waiting: own.map(({ lab }) => lab),
       lessonLab: course.find(({ id }) => id === record.lesson)?.lab ?? null,
       orders: ordered,
-      learners: onServer.map(({ id }) => ({
-        isHere: !isPaused && isHere(id),
-        served: new Set([...(passed.get(id) ?? []), ...running(id)]),
+      learners: parties.map((party) => ({
+        isHere: !isPaused && party.some(({ id }) => isHere(id)),
+        served: servedOf(party),
       })),
-      expected: record.isLms ? onServer.length : seats - (learners.length - onServer.length),
+      expected: record.isLms ? parties.length : seats - (learners.length - parties.length),
     })
     // If learners come over weeks, labs wait for absent ones only if an instructor orders that.
     const waitsForAbsent = !lastsWeeks(record) || ordered.some(({ count }) => count !== 0)

@@ -3,9 +3,9 @@ import { HalabError, receivedError } from '../../../lib/errors.ts'
 import { pause } from '../../../lib/polling.ts'
 import type { RunSummary } from '../../../wire/lab.ts'
 import type { StartRequest } from '../../../wire/server-api.ts'
-import type { LabOwners } from '../../people/lab-owners.ts'
 import type { KeptLab } from '../../pool/kept-lab.ts'
 import type { Member } from '../records.ts'
+import { idsOf, type Sharing, type Team } from '../teams/sharing.ts'
 import type { CpuRoom } from './cpu-room.ts'
 import type { LearnerLab, LearnerLabs } from './learner-labs.ts'
 import { LAB_LIMITS } from './limits.ts'
@@ -15,8 +15,9 @@ import type { Supply } from './supply.ts'
 
 export interface Starts {
   /**
-   * Returns the learner's lab, which may still be starting. If the learner is already running this lab, it is that one,
-   * because both devices of a learner may ask for it. Throws `too-many-labs`, `too-many`, `lab-queued`, or the reason why
+   * Returns the learner's lab, which may still be starting. If the learner or their team is already running this lab,
+   * it is that one, because both devices of a learner, or two members, may ask for it.
+   * Throws `too-many-labs`, `too-many`, `lab-queued`, or the reason why
    * the lab could not be started.
    */
   start(learner: Member, request: StartRequest): Promise<RunSummary>
@@ -27,7 +28,7 @@ export interface Starts {
 }
 
 interface StartsOptions {
-  readonly labOwners: LabOwners
+  readonly sharing: Sharing
   readonly labs: LearnerLabs
   readonly supply: Supply
   readonly queue: Queue
@@ -36,77 +37,95 @@ interface StartsOptions {
 }
 
 export function createStarts(options: StartsOptions): Starts {
-  const { labOwners, labs, supply, queue, cpu, outlook } = options
+  const { sharing, labs, supply, queue, cpu, outlook } = options
   /**
-   * The last request of each learner, and how many are not answered yet. The next one waits for it, so that it sees the
+   * The last request of each learner or team, and how many are not answered yet. The next one waits for it, so that it sees the
    * lab that the last one started.
    */
   const turns = new Map<string, { readonly last: Promise<unknown>; readonly count: number }>()
 
   /** Claims a lab. Returns undefined if it is not available any more, and throws if it does not answer yet. */
-  async function take(lab: KeptLab, learner: Member): Promise<RunSummary | undefined> {
+  async function take(lab: KeptLab, learner: Member, team?: Team): Promise<RunSummary | undefined> {
     const run = await answerOf(lab)
     if (!run || !supply.remove(lab, run)) return undefined
     // The lab gets its owner first. If the server is killed in between, the lab still ends with the server.
-    labs.give(run, learner)
+    // A learner who has left the team in the meantime gets a lab of their own.
+    const isInTeam = sharing.teamOf(learner.id)?.number === team?.number
+    labs.give(run, learner, isInTeam ? team?.number : undefined)
     cpu.reserve(run)
     return (await lab.claim())?.get<RunSummary>('/v1/run')
   }
 
-  async function start(learner: Member, { lab }: StartRequest): Promise<RunSummary> {
-    const mine = await labOwners.runningOf([learner.id])
+  /** A team has one place in the queue, under the member who has asked first. */
+  const placeOf = (people: readonly string[], lab: string): string | undefined =>
+    queue.list().find((each) => each.lab === lab && !each.isPaused && people.includes(each.person))
+      ?.person
+
+  async function start(learner: Member, { lab }: StartRequest, team?: Team): Promise<RunSummary> {
+    const mine = await sharing.runningOf(learner.id)
     const same = mine.find((run) => run.lab === lab && run.state !== 'failed')
     if (same) return same
     if (mine.length >= LAB_LIMITS.labsPerLearner) throw tooMany(mine)
-    const waiting = { person: learner.id, lab }
+    const person = placeOf(idsOf(team) ?? [], lab) ?? learner.id
+    const waiting = { person, lab }
     queue.ask(waiting)
     await supply.advance()
     while (outlook.hasCpu(waiting)) {
       // Those who came earlier get the labs that are ready first.
-      const found = supply.of(lab)[queue.before(learner.id, lab)]
+      const found = supply.of(lab)[queue.before(person, lab)]
       if (!found) break
-      const run = await take(found, learner)
+      const run = await take(found, learner, team)
       if (run) {
-        queue.leave(learner.id, lab)
+        queue.leave(person, lab)
         return run
       }
     }
     const failure = supply.failureOf(lab)
     if (failure) {
-      queue.leave(learner.id, lab)
+      queue.leave(person, lab)
       throw receivedError(failure)
     }
-    throw outlook.queued(waiting)
+    throw outlook.queued(waiting, learner.id)
   }
 
-  function hasRoom(person: string, run: RunSummary): boolean {
+  /** The lab of a team waits under its first member, whoever has asked. */
+  const toResume = (run: RunSummary): Waiting => ({
+    person: sharing.peopleOf(run)[0]!,
+    lab: run.lab,
+    isPaused: true,
+    ...(run.paused?.by === 'class' && { wasStopped: true }),
+  })
+
+  function hasRoom(run: RunSummary): boolean {
+    const waiting = toResume(run)
     // The lab still has its share if it was paused a moment ago, or if another page is already resuming it.
     if (!cpu.inUse.some(({ name }) => name === run.name)) {
-      queue.ask(toResume(person, run))
-      if (!outlook.hasCpu(toResume(person, run))) return false
+      queue.ask(waiting)
+      if (!outlook.hasCpu(waiting)) return false
     }
-    queue.leave(person, run.lab)
+    queue.leave(waiting.person, run.lab)
     cpu.reserve(run)
     return true
   }
 
   return {
-    admit(person, run) {
-      if (!hasRoom(person, run)) throw outlook.queued(toResume(person, run))
+    admit(asker, run) {
+      if (!hasRoom(run)) throw outlook.queued(toResume(run), asker)
     },
     admitAll(paused) {
       // All take their places first, because two classes may continue in the same minute.
-      for (const { learner, run } of paused) queue.ask(toResume(learner.id, run))
-      return paused.filter(({ learner, run }) => hasRoom(learner.id, run))
+      for (const { run } of paused) queue.ask(toResume(run))
+      return paused.filter(({ run }) => hasRoom(run))
     },
     async start(learner, request) {
-      const { id } = learner
+      const team = sharing.teamToStart(learner)
+      const id = team ? `${learner.classId} ${team.number}` : learner.id
       const { last, count } = turns.get(id) ?? { last: Promise.resolve(), count: 0 }
       if (count >= LAB_LIMITS.requestsPerLearner)
         throw new HalabError('too-many', 'You have already asked for a lab several times', {
           hint: 'Wait for the first answer.',
         })
-      const turn = last.then(() => start(learner, request))
+      const turn = last.then(() => start(learner, request, team))
       turns.set(id, { last: turn.catch(() => undefined), count: count + 1 })
       try {
         return await turn
@@ -118,13 +137,6 @@ export function createStarts(options: StartsOptions): Starts {
     },
   }
 }
-
-const toResume = (person: string, { lab, paused }: RunSummary): Waiting => ({
-  person,
-  lab,
-  isPaused: true,
-  ...(paused?.by === 'class' && { wasStopped: true }),
-})
 
 /** Waits until a lab answers. Returns undefined if it could not be launched, and throws if this takes too long. */
 async function answerOf(lab: KeptLab): Promise<RunSummary | undefined> {
