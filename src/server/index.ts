@@ -212,6 +212,7 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
     sendingOf: destinations.summary,
     root,
     ownSeat: options.ownSeat,
+    homeworkClock: now,
     warn,
   })
   const lesson = known((done) => firstLesson(course, done), null)

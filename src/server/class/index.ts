@@ -17,11 +17,11 @@ import { classesFor } from './choose.ts'
 import { createClassroom } from './classroom.ts'
 import { createConsents } from './consents.ts'
 import { createDebriefing } from './debriefing/index.ts'
-import { nothingWithheld } from './debriefing/withheld.ts'
 import { createFeeds } from './feeds.ts'
 import { createForgetting } from './forget.ts'
 import { createLabTexts } from './hints.ts'
 import { createHomeworkBook } from './homework/book.ts'
+import { examLabsIn } from './homework/exam-labs.ts'
 import { createJoining } from './joining.ts'
 import { createClassLabs } from './labs/index.ts'
 import { createOwnMachines } from './own-machines.ts'
@@ -46,6 +46,8 @@ interface ClassOptions {
   readonly progressOf: (person: string) => ProgressBook
   readonly sendingOf: ClassSources['sendingOf']
   readonly ownSeat: OwnSeat | undefined
+  /** The clock of deadlines, in ms since 1970. */
+  readonly homeworkClock: () => number
   readonly warn: (error: unknown, what: string) => void
 }
 
@@ -55,7 +57,9 @@ export function createClassParts(options: ClassOptions): ClassParts {
   const classes = createClassBook(store, (error) => warn(error, 'classes not read'))
   const consents = createConsents()
   const activity = createActivity()
-  const sharing = createSharing(classes, labOwners)
+  const homework = createHomeworkBook(store, classes)
+  const isExamLab = examLabsIn(homework, options.homeworkClock)
+  const sharing = createSharing(classes, labOwners, isExamLab)
   const teams = createTeams({ ...options, classes, sharing })
   const classLabs = createClassLabs({
     ...options,
@@ -79,7 +83,7 @@ export function createClassParts(options: ClassOptions): ClassParts {
     activity,
     consents,
     course,
-    homework: createHomeworkBook(store, classes),
+    homework,
     joinPage: `${origin}/join/`,
     fingerprint: options.fingerprint,
     progressOf: (person) => progressOf(person).read(),
@@ -93,7 +97,7 @@ export function createClassParts(options: ClassOptions): ClassParts {
     teamOf: (person) => seatTeam({ sharing, consents, classLabs }, person),
     sendingOf: options.sendingOf,
     ...createLabTexts(() => loadLabs(root)),
-    runsOf: (person) => labOwners.labsOf(person).map(({ name }) => name),
+    runsOf: (person) => sharing.labsOf(person).map(({ name }) => name),
     now: Date.now,
   }
   const feeds = createFeeds({
@@ -133,8 +137,8 @@ export function createClassParts(options: ClassOptions): ClassParts {
     debriefing: createDebriefing({
       ...options,
       classes,
-      isWithheld: nothingWithheld,
-      ownersFor: (person) => [person],
+      sharing,
+      isWithheld: isExamLab,
     }),
     ownMachines: createOwnMachines(classes),
     teams,

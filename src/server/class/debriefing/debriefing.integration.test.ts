@@ -161,7 +161,10 @@ test('a withheld lab shows nothing, and a shared run counts once', async () => {
     labOwners: createLabOwners(store, {} as Runs, warn),
     progressOf: (person) => createProgressBook(store, person),
     isWithheld: () => isExam,
-    ownersFor: () => [annika.id],
+    sharing: {
+      teamOf: () => ({ number: 1, members: [annika, benedikt] }),
+      peopleOf: ({ name }) => (name === 'run-a' ? [annika.id, benedikt.id] : []),
+    },
   })
   for (const lab of [undefined, LAB])
     expect(await classDebriefing(debriefing, record, lab)).toEqual({ labs: [], shown: null })

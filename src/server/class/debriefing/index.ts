@@ -23,7 +23,7 @@ export interface Debriefing extends DebriefingSources, AsyncDisposable {
   exported(classId: string): Promise<DebriefingFile>
 }
 
-type Given = 'classes' | 'course' | 'progressOf' | 'isWithheld' | 'ownersFor'
+type Given = 'classes' | 'course' | 'progressOf' | 'isWithheld' | 'sharing'
 interface DebriefingOptions extends Pick<DebriefingSources, Given> {
   readonly root: string
   readonly store: Store
@@ -32,7 +32,7 @@ interface DebriefingOptions extends Pick<DebriefingSources, Given> {
 }
 
 export function createDebriefing(options: DebriefingOptions): Debriefing {
-  const { root, store, classes, course, labOwners, progressOf, isWithheld, ownersFor } = options
+  const { root, store, classes, course, labOwners, progressOf, isWithheld, sharing } = options
   const warn = (error: unknown) => options.warn(error, 'run not read for the debriefing')
   const runs = createRunBook(store, labOwners, warn)
   const learnersOf = (classId: string) => classes.learners(classId).map(({ id }) => id)
@@ -59,7 +59,7 @@ export function createDebriefing(options: DebriefingOptions): Debriefing {
     course,
     progressOf,
     isWithheld,
-    ownersFor,
+    sharing,
     runs,
     findClips: createClips(warn),
     async labsWith(ids) {

@@ -2,6 +2,7 @@
 import { HalabError } from '../../../lib/errors.ts'
 import type { OfferRequest, OwnRun } from '../../../wire/debriefing-api.ts'
 import type { Member } from '../records.ts'
+import { ownersFor, runsFor } from './learner-runs.ts'
 import { measuresOf } from './measures.ts'
 import type { DebriefingSources } from './sources.ts'
 
@@ -9,15 +10,14 @@ type Learner = Pick<Member, 'id' | 'classId'>
 
 /** The learner's runs of this lab that have a timeline, oldest first. */
 export async function ownRuns(
-  { runs, ownersFor, isWithheld }: DebriefingSources,
+  sources: DebriefingSources,
   learner: Learner,
   lab: string,
 ): Promise<OwnRun[]> {
   const measures = measuresOf(lab).filter(({ lanes }) => lanes.length > 0)
-  if (measures.length === 0 || isWithheld(learner.classId, lab)) return []
-  const owners = ownersFor(learner.id)
-  await runs.catchUp(owners, lab)
-  return runs.of(owners, lab).flatMap(({ name, startedAt, isOffered, digest }) => {
+  if (measures.length === 0 || sources.isWithheld(learner.classId, lab)) return []
+  await sources.runs.catchUp(ownersFor(sources, learner.id), lab)
+  return runsFor(sources, learner.id, lab).flatMap(({ name, startedAt, isOffered, digest }) => {
     const times = digest.times.flatMap(({ measure, seconds }) =>
       measures.filter(({ id }) => id === measure).map(({ task }) => ({ task, seconds })),
     )
@@ -31,13 +31,12 @@ export function offerRun(
   learner: Learner,
   { run, startedAt, isOffered }: OfferRequest,
 ): Promise<OwnRun[]> {
-  const { runs, ownersFor } = sources
-  const own = runs.of(ownersFor(learner.id))
+  const own = runsFor(sources, learner.id)
   const found = own.find((each) => each.name === run && each.startedAt === startedAt)
   if (!found)
     throw new HalabError('unknown-run', 'This run is not one of yours', {
       hint: 'Reload the lesson to see your runs.',
     })
-  runs.setOffer({ ...found, isOffered })
+  sources.runs.setOffer({ ...found, isOffered })
   return ownRuns(sources, learner, found.lab)
 }

@@ -2,9 +2,9 @@
 import type { CourseLesson } from '../../pool/course.ts'
 import type { ProgressBook } from '../../store/progress.ts'
 import type { ClassBook } from '../book.ts'
+import type { Sharing } from '../teams/sharing.ts'
 import type { FindClips } from './clips.ts'
 import type { RunBook } from './run-book.ts'
-import type { IsWithheld } from './withheld.ts'
 import type { KnownLab } from './wrong-ways.ts'
 
 export interface DebriefingSources {
@@ -12,9 +12,12 @@ export interface DebriefingSources {
   readonly course: readonly CourseLesson[]
   readonly runs: RunBook
   readonly findClips: FindClips
-  readonly isWithheld: IsWithheld
-  /** The people whose runs count for this learner, in the table and for offers. */
-  readonly ownersFor: (person: string) => readonly string[]
+  /**
+   * Whether the results of this lab are hidden from the learners of this class now. The projector then neither lists nor
+   * shows the lab or its predictions, and learners see no times to offer. The instructors' table still has the lab.
+   */
+  readonly isWithheld: (classId: string, lab: string) => boolean
+  readonly sharing: Pick<Sharing, 'teamOf' | 'peopleOf'>
   readonly progressOf: (person: string) => ProgressBook
   /** These labs in the order of the course, each once. Those that do not exist or are broken are left out. */
   readonly labsWith: (ids: readonly string[]) => Promise<readonly KnownLab[]>

@@ -2,15 +2,17 @@
 import { type Cell, csvOf } from '../../../lib/csv.ts'
 import type { LearnerRow, TaskCell, TaskTable } from '../../../wire/debriefing-api.ts'
 import type { TaskDigest } from './digest.ts'
+import { runsFor } from './learner-runs.ts'
 import type { DebriefingSources } from './sources.ts'
 import type { KnownLab } from './wrong-ways.ts'
 
 /** Has each lab in which a learner has a run, points or an opened solution; with `only`, at most this lab. */
 export async function taskTable(
-  { classes, runs, ownersFor, progressOf, labsWith }: DebriefingSources,
+  sources: DebriefingSources,
   classId: string,
   only: string | undefined,
 ): Promise<TaskTable> {
+  const { classes, runs, progressOf, labsWith } = sources
   const members = classes.learners(classId).toSorted((a, b) => (a.seat ?? 0) - (b.seat ?? 0))
   await runs.catchUp(
     members.map(({ id }) => id),
@@ -22,7 +24,7 @@ export async function taskTable(
     name: (line !== null && roster[line]?.name) || name,
     progress: report?.progress ?? progressOf(id).read(),
     checked: progressOf(id).checked(),
-    own: runs.of(ownersFor(id), only),
+    own: runsFor(sources, id, only),
   }))
   const used = learners
     .flatMap(({ own, progress }) => [...own, ...progress.labs, ...progress.solutions])

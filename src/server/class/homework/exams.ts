@@ -1,21 +1,17 @@
-/** Says which labs are under an exam, and keeps learners from all other runs, solutions and recordings of those labs. */
+/** During an exam, keeps learners from the solutions and recordings of its labs, and from runs that are no attempt. */
 import { HalabError } from '../../../lib/errors.ts'
 import { withoutSeed } from '../../../wire/exam.ts'
 import type { Ledger } from '../../../wire/homework-api.ts'
 import type { RunSummary } from '../../../wire/lab.ts'
-import type { Lab, LabOwners } from '../../people/lab-owners.ts'
 import type { Person } from '../../people/person.ts'
 import type { Visitors } from '../../people/visitors.ts'
 import type { ClassBook } from '../book.ts'
+import type { Sharing } from '../teams/sharing.ts'
 import type { HomeworkBook, Place } from './book.ts'
 import { assignedLabs } from './results.ts'
 import { isExamOn, isRunning } from './rules.ts'
 
 export interface Exams {
-  /** Whether this lab is under an exam in this class: from the time to open until the last learner's deadline. */
-  isExamLab(classId: string, lab: string): boolean
-  /** Whether this run, which may have ended, is an attempt at an exam that is not over. */
-  isExamRun(run: Lab): boolean
   /** The labs that are under an exam for a learner; none for staff. Without a person, those of all classes. */
   closedTo(person: Person | null): readonly string[]
   /** Throws `in-exam` if the lab is under an exam for this person. */
@@ -34,21 +30,15 @@ export interface Exams {
 interface Sources {
   readonly book: HomeworkBook
   readonly classes: ClassBook
-  readonly labOwners: LabOwners
+  readonly sharing: Sharing
   readonly now: () => number
 }
 
-export function createExams({ book, classes, labOwners, now }: Sources): Exams {
+export function createExams({ book, classes, sharing, now }: Sources): Exams {
   const examsOf = (classId: string): readonly Ledger[] =>
     book.of(classId).filter((ledger) => isExamOn(ledger, now()))
 
   const exams: Exams = {
-    isExamLab: (classId, lab) => assignedLabs(examsOf(classId)).includes(lab),
-    isExamRun(lab) {
-      const owner = classes.member(labOwners.of(lab))
-      const attempts = owner ? examsOf(owner.classId).flatMap(({ work }) => work) : []
-      return attempts.some(({ run, startedAt }) => run === lab.name && startedAt === lab.startedAt)
-    },
     closedTo(person) {
       if (!person) return classes.list().flatMap(({ id }) => assignedLabs(examsOf(id)))
       const { role, classId } = person
@@ -86,7 +76,7 @@ export function createExams({ book, classes, labOwners, now }: Sources): Exams {
         if (!visitor?.labOwner || name === undefined) return visitor
         const { person, labOwner } = visitor
         if (exams.closedTo(person).length === 0 || exams.attemptIn(person, name)) return visitor
-        const run = (await labOwners.runningOf([labOwner])).find((each) => each.name === name)
+        const run = (await sharing.runningOf(labOwner)).find((each) => each.name === name)
         if (!run) throw new HalabError('unknown-run', `You have no lab named ${name}`)
         exams.requireOpen(person, run.lab)
         return visitor

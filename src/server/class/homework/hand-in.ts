@@ -3,6 +3,7 @@ import { HalabError } from '../../../lib/errors.ts'
 import type { Ledger } from '../../../wire/homework-api.ts'
 import type { LabOwners } from '../../people/lab-owners.ts'
 import type { Runs } from '../../runs.ts'
+import type { Sharing } from '../teams/sharing.ts'
 import type { HomeworkBook, Place } from './book.ts'
 import { dueMs, iso, isOpen, ledgerIn, pointsOf, workOf } from './rules.ts'
 import type { VerdictReader } from './verdicts.ts'
@@ -12,6 +13,7 @@ export interface WorkSources {
   /** The labs of this server. A lab on a learner's own machine cannot be handed in. */
   readonly runs: Runs
   readonly labOwners: LabOwners
+  readonly sharing: Sharing
   readonly verdicts: VerdictReader
   readonly now: () => number
 }
@@ -29,18 +31,21 @@ export const tooLate = (): HalabError =>
     hint: 'Your instructor can give you more time.',
   })
 
-/** Throws the errors of `openLedger`, `too-late`, `nothing-to-hand-in`, or `not-better`. */
+/**
+ * A team's lab is handed in for each member who still has time, and for whom it is an improvement. Throws the errors of
+ * `openLedger`, `too-late`, `nothing-to-hand-in`, or `not-better`.
+ */
 export async function handInHomework(
   sources: WorkSources,
   place: Place,
   lab: string,
 ): Promise<void> {
-  const { book, runs, labOwners, verdicts, now } = sources
+  const { book, runs, sharing, verdicts, now } = sources
   const atMs = now()
-  const ledger = openLedger(sources, place, lab)
-  if (ledger.assignment.late.rule === 'refuse' && atMs > dueMs(ledger, place.person))
-    throw tooLate()
-  const run = (await labOwners.runningOf([place.person])).find(
+  const hasTime = (ledger: Ledger, person: string) =>
+    ledger.assignment.late.rule !== 'refuse' || atMs <= dueMs(ledger, person)
+  if (!hasTime(openLedger(sources, place, lab), place.person)) throw tooLate()
+  const run = (await sharing.runningOf(place.person)).find(
     (each) => each.lab === lab && (each.state === 'ready' || each.state === 'paused'),
   )
   if (!run)
@@ -49,18 +54,15 @@ export async function handInHomework(
     })
   const found = await verdicts.fresh(await runs.connect(run.name, 'relay'), lab)
   // Read again, because the assignment may have changed while the lab was being checked.
-  const earlier = workOf(openLedger(sources, place, lab), place.person, lab)
-  if (earlier.some((each) => pointsOf(each) >= pointsOf(found)))
+  const ledger = openLedger(sources, place, lab)
+  const gains = (person: string) =>
+    workOf(ledger, person, lab).every((earlier) => pointsOf(earlier) < pointsOf(found))
+  const people = sharing.peopleOf(run).filter((person) => hasTime(ledger, person) && gains(person))
+  if (people.length === 0)
     throw new HalabError('not-better', 'Your lab has no more points than your earlier hand-in', {
       hint: 'The earlier hand-in still counts.',
     })
   const { name, startedAt } = run
-  book.saveWork(place, {
-    lab,
-    run: name,
-    startedAt,
-    beganAt: null,
-    handedInAt: iso(atMs),
-    ...found,
-  })
+  const work = { lab, run: name, startedAt, beganAt: null, handedInAt: iso(atMs), ...found }
+  for (const person of people) book.saveWork({ ...place, person }, work)
 }

@@ -35,7 +35,10 @@ export interface Homework extends AsyncDisposable {
   endAttempt(person: Person, run: string): Promise<boolean>
 }
 
-interface Sources extends Pick<ClassParts, 'classes' | 'classroom' | 'classLabs' | 'classSources'> {
+interface Sources extends Pick<
+  ClassParts,
+  'classes' | 'classroom' | 'classLabs' | 'classSources' | 'sharing'
+> {
   readonly root: string
   readonly store: Store
   readonly runs: Runs

@@ -63,7 +63,9 @@ export function createStarts(options: StartsOptions): Starts {
 
   async function start(learner: Member, { lab }: StartRequest, team?: Team): Promise<RunSummary> {
     const mine = await sharing.runningOf(learner.id)
-    const same = mine.find((run) => run.lab === lab && run.state !== 'failed')
+    // A team may still be running the lab of an exam that has just opened.
+    const usable = mine.filter((run) => run.state !== 'failed' && (team ?? !run.team))
+    const same = usable.find((run) => run.lab === lab)
     if (same) return same
     if (mine.length >= LAB_LIMITS.labsPerLearner) throw tooMany(mine)
     const person = placeOf(idsOf(team) ?? [], lab) ?? learner.id
@@ -118,7 +120,7 @@ export function createStarts(options: StartsOptions): Starts {
       return paused.filter(({ run }) => hasRoom(run))
     },
     async start(learner, request) {
-      const team = sharing.teamToStart(learner)
+      const team = sharing.teamToStart(learner, request.lab)
       const id = team ? `${learner.classId} ${team.number}` : learner.id
       const { last, count } = turns.get(id) ?? { last: Promise.resolve(), count: 0 }
       if (count >= LAB_LIMITS.requestsPerLearner)

@@ -38,7 +38,7 @@ function serve(folder: string, fake: ReturnType<typeof fakeRuns>, cores: number)
   const labOwners = createLabOwners(store, fake.runs, fail)
   const machine = { freeBytes: 64 * GIB, away: new Set<string>(), warnings: [] as string[] }
   const activity = createActivity()
-  const sharing = createSharing(classes, labOwners)
+  const sharing = createSharing(classes, labOwners, () => false)
   const sockets = { endLost: () => undefined }
   const teams = createTeams({ classes, sharing, labOwners, runs: fake.runs, sockets, warn: fail })
   const labs = createClassLabs({

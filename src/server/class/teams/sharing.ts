@@ -6,6 +6,7 @@ import type { RunSummary } from '../../../wire/lab.ts'
 import type { TeamSummary } from '../../../wire/teams-api.ts'
 import type { Lab, LabOwners } from '../../people/lab-owners.ts'
 import type { ClassBook } from '../book.ts'
+import type { IsExamLab } from '../homework/exam-labs.ts'
 import type { Member } from '../records.ts'
 
 export interface Team {
@@ -16,8 +17,8 @@ export interface Team {
 
 export interface Sharing {
   teamOf(person: string): Team | undefined
-  /** The team with which this learner would start a lab now. Undefined if the lab would be their own. */
-  teamToStart(learner: Member): Team | undefined
+  /** The team with which this learner would start this lab now. Undefined if the lab would be their own, as in an exam. */
+  teamToStart(learner: Member, lab: string): Team | undefined
   /** The team that shares this lab. Every decision about access, results and idleness comes from this function. */
   teamOfLab(lab: Lab): Team | undefined
   /** Ids of the members of that team, or of the lab's owner alone. */
@@ -30,7 +31,11 @@ export interface Sharing {
   withTeam(run: RunSummary): RunSummary
 }
 
-export function createSharing(classes: ClassBook, labOwners: LabOwners): Sharing {
+export function createSharing(
+  classes: ClassBook,
+  labOwners: LabOwners,
+  isExamLab: IsExamLab,
+): Sharing {
   function teamOf(person: string): Team | undefined {
     const member = classes.member(person)
     if (member?.team === undefined) return undefined
@@ -54,7 +59,7 @@ export function createSharing(classes: ClassBook, labOwners: LabOwners): Sharing
 
   return {
     teamOf,
-    teamToStart: ({ id }) => teamOf(id),
+    teamToStart: ({ id, classId }, lab) => (isExamLab(classId, lab) ? undefined : teamOf(id)),
     teamOfLab,
     peopleOf,
     withTeam,
