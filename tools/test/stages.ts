@@ -78,7 +78,7 @@ export const SUITES: readonly Job[] = [
 ]
 
 /** These files start several labs at once, or measure a failover. */
-const NEED_THE_MACHINE = /\/(class-day|failover-timing|pool|grade)\.cluster\./
+const NEED_THE_MACHINE = /\/(class-day|two-classes|failover-timing|pool|grade)\.cluster\./
 
 /** One job for each file of tests that starts a cluster. */
 export function clusterJobs(): Job[] {

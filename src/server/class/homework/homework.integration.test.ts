@@ -248,6 +248,32 @@ test('an exam gives nothing away, is handed in after a restart, and ends for eve
   await expect.poll(() => ann.get('/progress'), PATIENT).toMatchObject({ labs: [{ score: 2 }] })
 })
 
+test('a team hands in homework together, but each member takes an exam alone', async () => {
+  const { labs, owner, ann, ben, grades } = await startClass()
+  await owner.post('/class/teams', { seats: [1, 2] })
+  await owner.post('/class/assignments', { title: 'Week 1', labs: ['tour'], dueAt: inMinutes(60) })
+  const shared = await ann.post<RunSummary>('/runs', TOUR)
+  await labs.named(shared.name).createConfigMap()
+  await ben.post('/seat/assignments/1/hand-in', TOUR)
+  expect(await grades()).toEqual([
+    expect.stringMatching(/^Ann: 1 of 3/),
+    expect.stringMatching(/^Ben: 1 of 3/),
+  ])
+
+  await owner.post('/class/assignments/1/remove')
+  const { assignment } = await owner.post<FollowedAssignment>('/class/assignments', {
+    ...EXAM,
+    dueAt: inMinutes(120),
+  })
+  // Ben begins first, while the team's lab, which Ann owns, may still be running.
+  const start = `/seat/assignments/${assignment.id}/start`
+  const bens = await ben.post<RunSummary>(start, TOUR)
+  const anns = await ann.post<RunSummary>(start, TOUR)
+  expect(new Set([shared.name, anns.name, bens.name]).size).toBe(3)
+  expect(await ann.get('/runs')).toMatchObject([{ name: anns.name }])
+  expect(await codeOf(ann.get(`/runs/${bens.name}/terminals`))).toBe('unknown-run')
+})
+
 test('a learning platform gets the grade of an exam with its feedback, and only after the exam', async () => {
   await using labs = await gradedLabs()
   const { fixture, lms, launch, ...school } = await startSchool(undefined, 'moodle', {
