@@ -35,6 +35,8 @@ export interface FakeLab {
   readonly evidence?: string
   /** The error that the lab reports because its disk refuses writes. Absent if the disk works. */
   readonly unwritten?: RunSummary['unwritten']
+  /** The team that shares the lab. */
+  readonly team?: RunSummary['team']
   /** Numbers of the lines of evidence on which the lab's verdicts are based. */
   readonly rests?: readonly number[]
   /** The server's error for every answer to a task. If absent, the verdict is that the answer is wrong. */
@@ -49,6 +51,7 @@ export async function openFakeLab(page: Page, link: string, lab: FakeLab): Promi
     lab: lab.id ?? 'tour',
     engine: 'namespaces',
     seed: 1,
+    ...(lab.team && { team: lab.team }),
     state: 'ready',
     startedAt: '2026-01-01T12:00:00Z',
     ms: { usable: 6_000, ready: 8_000 },

@@ -9,12 +9,14 @@ import { openLabsDialog } from './labs-dialog.ts'
 import { classActions, type ClassAction } from './rights.ts'
 import { openRosterDialog } from './roster-dialog.ts'
 import { openSettingsDialog } from './settings-dialog.ts'
+import { openTeamsDialog } from './teams/dialog.ts'
 
 export function openClassMenu(desk: Desk, anchor: HTMLElement) {
   const state = desk.state()
   const deeds: Readonly<Record<ClassAction, Omit<MenuItem, 'danger'>>> = {
     invite: { label: 'Invite a helper or an instructor', action: () => openInviteDialog(desk) },
     roster: { label: 'Upload a roster', action: () => openRosterDialog(desk) },
+    teams: { label: 'Teams', action: () => openTeamsDialog(desk) },
     labs: { label: 'Start labs in advance', action: () => openLabsDialog(desk) },
     fault: { label: 'Inject a fault into all labs', action: () => openFaultDialog(desk) },
     settings: { label: 'Class settings', action: () => openSettingsDialog(desk) },

@@ -35,7 +35,7 @@ export function openFaultDialog(desk: Desk, seat?: SeatTile) {
     list: 'fault-targets',
     autocomplete: 'off',
   })
-  const running = desk.state().seats.filter(({ run }) => run !== null).length
+  const running = new Set(desk.state().seats.flatMap(({ run }) => run ?? [])).size
   const whose = seat ? `the lab of ${seat.name}` : `all running labs (${running})`
   openDialog({
     title: `Inject a fault into ${whose}`,

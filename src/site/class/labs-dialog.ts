@@ -21,7 +21,9 @@ export function openLabsDialog(desk: Desk) {
     min: '0',
     max: String(CLASS_INPUT.maxSeats),
   })
-  count.value = String(seats.length || rosterSize || seatLimit)
+  // A team needs one lab.
+  const needed = new Set(seats.map(({ seat, team }) => (team ? `team ${team}` : seat))).size
+  count.value = String(needed || rosterSize || seatLimit)
   const ready = Object.entries(labs.ready).map(([id, n]) => `${n} × ${known.get(id) ?? id}`)
   openDialog({
     title: 'Start labs in advance',

@@ -46,6 +46,7 @@ export function seatActions(
 export type ClassAction =
   | 'invite'
   | 'roster'
+  | 'teams'
   | 'labs'
   | 'fault'
   | 'settings'
@@ -63,5 +64,5 @@ export function classActions(
   if (role !== 'owner' && role !== 'instructor') return []
   const exports = ['results', 'gradebook', 'export'] as const
   if (closedAt !== null) return ['settings', ...exports, 'forget']
-  return ['invite', 'roster', 'labs', 'fault', 'settings', ...exports, 'close', 'forget']
+  return ['invite', 'roster', 'teams', 'labs', 'fault', 'settings', ...exports, 'close', 'forget']
 }

@@ -1,5 +1,6 @@
 /** One learner in the class view. */
 import type { SeatTask, SeatTile } from '../../wire/class-api.ts'
+import { teamName } from '../../wire/teams-api.ts'
 import { minutesSince, spanWords } from '../../lib/words.ts'
 import { button, el, setAttributes, setText } from '../elements/dom.ts'
 import { labState } from '../lab-state/store.ts'
@@ -101,12 +102,13 @@ function dot(task: SeatTask, title: string): HTMLElement {
 }
 
 /** Shows what is special about this learner's lab: who watches it, where it runs, and what is wrong with it. */
-function showMarks(marks: HTMLElement, { watching, run, selfReported, trouble }: SeatTile) {
+function showMarks(marks: HTMLElement, { watching, run, selfReported, trouble, team }: SeatTile) {
   const href = watching === 'watches' && run !== null ? watchPath(run) : null
-  const drawing = JSON.stringify([watching, href, selfReported, trouble])
+  const drawing = JSON.stringify([watching, href, selfReported, trouble, team])
   if (marks.dataset.drawing === drawing) return
   marks.dataset.drawing = drawing
   marks.replaceChildren(
+    ...(team ? [el('span', { class: 'team-mark' }, teamName(team))] : []),
     ...(href === null ? [] : [watchLink(href)]),
     ...(watching === 'asks' ? [el('span', {}, 'asked to watch')] : []),
     ...(watching === 'watches' && href === null ? [el('span', {}, 'no lab to watch')] : []),

@@ -20,7 +20,8 @@ export function liveDebriefing(): readonly [HTMLElement, (state: LabState) => vo
     const head = headOf(labState())
     if (!head) return
     const path = `/runs/${encodeURIComponent(head.name)}/evidence`
-    open(head.title, async () => ({ head, lines: await getLines<Evidence>(path) }))
+    const members = labState().run?.team?.members
+    open(head.title, async () => ({ head, members, lines: await getLines<Evidence>(path) }))
   })
   const render = (state: LabState): void => {
     const { run } = state

@@ -3,6 +3,7 @@ import { endLab, pauseLab, resetLab, resumeLab } from '../lab-state/actions.ts'
 import { liveDebriefing } from '../debriefing/offer.ts'
 import { confirmButton } from '../elements/confirm-button.ts'
 import { button, setText } from '../elements/dom.ts'
+import { endQuestion } from '../lab-state/end-question.ts'
 import { type LabState, labState } from '../lab-state/store.ts'
 
 /** Adds the buttons to `parent`. Returns a function that shows those that fit the lab's state. */
@@ -12,14 +13,17 @@ export function headActions(parent: HTMLElement): (state: LabState) => void {
   })
   const reset = confirmButton({
     label: 'Reset',
-    question: 'Back to the start state?',
+    question: () =>
+      labState().run?.team
+        ? 'Back to the start state, for the whole team?'
+        : 'Back to the start state?',
     yes: 'Reset lab',
     className: 'btn',
     action: resetLab,
   })
   const end = confirmButton({
     label: 'End lab',
-    question: 'This deletes the cluster. Your results are kept.',
+    question: () => endQuestion(labState().run),
     yes: 'End lab',
     className: 'btn danger',
     action: () => endLab(),

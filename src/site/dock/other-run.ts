@@ -3,13 +3,13 @@ import type { RunSummary } from '../../wire/lab.ts'
 import { endLab } from '../lab-state/actions.ts'
 import { button, el, setAttributes, setText } from '../elements/dom.ts'
 
-export function otherRun({ name, lab }: Pick<RunSummary, 'name' | 'lab'>): HTMLElement {
+export function otherRun({ name, lab, team }: RunSummary): HTMLElement {
   const link = el('a', { hidden: true }, 'Go to its lesson')
   void import('../lab-state/course-lessons.ts').then(async ({ lessonOfLab }) => {
     const lesson = await lessonOfLab(lab)
     if (lesson) setAttributes(link, { href: lesson.href, hidden: false })
   })
-  const end = button('End it', 'btn', () => {
+  const end = button(team ? 'End it for the team' : 'End it', 'btn', () => {
     setText(end, 'Ending…')
     end.disabled = true
     void endLab(name)

@@ -3,7 +3,8 @@ import { button, el } from './dom.ts'
 
 interface Confirm {
   readonly label: string
-  readonly question: string
+  /** A function is called each time the question is asked. */
+  readonly question: string | (() => string)
   readonly yes: string
   /** Label of the button that cancels the action. `Keep` if absent. */
   readonly no?: string
@@ -28,7 +29,8 @@ export function confirmButton(confirm: Confirm): HTMLElement {
     const had = root.contains(document.activeElement)
     panel.hidden = !open
     ask.hidden = open
-    words.textContent = open ? question : ''
+    const asked = typeof question === 'string' ? question : question()
+    words.textContent = open ? asked : ''
     if (had) (open ? refuse : ask).focus()
   }
   root.addEventListener('keydown', (event) => {

@@ -9,6 +9,7 @@ import {
   FAULTS,
   REPAIRS,
 } from '../../wire/faults.ts'
+import { type Members, whoOfTeam } from '../../wire/seats.ts'
 
 /** Effects of faults that somebody caused by hand on a node, as the recorder observed them there. */
 const SEEN: Readonly<Record<SeenFault, Readonly<Record<FaultObservation['phase'], string>>>> = {
@@ -48,11 +49,12 @@ export function faultEffect(line: FaultObservation): string {
 }
 
 /** Describes a fault for a mark on the timeline, for example `you: power off cp-1`. */
-export function faultMark(line: FaultObservation): string {
+export function faultMark(line: FaultObservation, members?: Members): string {
   const { target, by, seen } = line
   if (seen) return `${target} ${faultEffect(line)}`
   const { verb, amount } = wordsOf(line)
-  return `${who(by)}${verb}${amount ? ' on' : ''} ${target}${details(line.fault, line)}`
+  const member = by === 'learner' && whoOfTeam(line.seat, members)
+  return `${member ? `${member}: ` : who(by)}${verb}${amount ? ' on' : ''} ${target}${details(line.fault, line)}`
 }
 
 function wordsOf({ fault, phase }: FaultObservation): FaultKind {
@@ -61,5 +63,6 @@ function wordsOf({ fault, phase }: FaultObservation): FaultKind {
 }
 
 function who(by: Actor): string {
+  if (by === 'schedule') return 'the lab: '
   return by === 'learner' ? 'you: ' : by === 'setup' ? '' : `${by}: `
 }

@@ -30,8 +30,11 @@ export function followRun(name: string, onEnd: OnEnd, signal: AbortSignal) {
     // Browsers do not say why a connection was refused. If the session has expired, this request reports it.
     refused: () => void tried(() => get('/session')),
     crowded: (message: string) => update({ error: { code: 'too-many-sockets', message } }),
-    gone: (how: RunEnd) =>
-      onEnd(how === 'ended' ? 'The lab has stopped. Start it again.' : '', how),
+    gone(how: RunEnd) {
+      onEnd(how === 'ended' ? 'The lab has stopped. Start it again.' : '', how)
+      // A learner who has left the lab's team cannot replay it. A notice of the class says what has happened.
+      if (how === 'not-shown' && !labState().isGuest) update({ endedRun: null })
+    },
   }
   void followEvents(name, listener, signal)
 }
@@ -84,6 +87,8 @@ function onEvent(event: AgentEvent, narrator: Narrator, onEnd: OnEnd) {
 }
 
 function onRunEvent(run: RunSummary, onEnd: OnEnd) {
+  if (run.state === 'ended' && run.team)
+    return onEnd('Your team’s lab was ended. Your results are kept.', 'ended')
   if (run.state === 'ended')
     return onEnd('The lab was ended on another page, or with `halab down`.', 'ended')
   const { run: before, woken } = labState()

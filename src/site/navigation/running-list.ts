@@ -8,6 +8,8 @@ import { endLab, refreshRuns } from '../lab-state/actions.ts'
 import { adoptStyles } from '../elements/adopt-styles.ts'
 import { confirmButton } from '../elements/confirm-button.ts'
 import { lessonOfLab } from '../lab-state/course-lessons.ts'
+import { endQuestion } from '../lab-state/end-question.ts'
+import { labState } from '../lab-state/store.ts'
 import { button, el, setAttributes, setText } from '../elements/dom.ts'
 
 adoptStyles(style)
@@ -84,7 +86,10 @@ function rowOf({ name, lab }: RunSummary): Row {
   )
   const end = confirmButton({
     label: 'End',
-    question: 'This deletes the cluster. Your results are kept.',
+    question: () => {
+      const { run, otherRuns } = labState()
+      return endQuestion([run, ...otherRuns].find((each) => each?.name === name))
+    },
     yes: 'End lab',
     className: 'btn danger',
     action: () => endLab(name),

@@ -2,6 +2,7 @@
 import { initialMap, reduceMap } from '../../evidence/map/lab-map.ts'
 import type { Recording, RecordingHead } from '../../evidence/recording/index.ts'
 import type { Evidence } from '../../wire/evidence.ts'
+import { membersIn } from '../../wire/seats.ts'
 import type { MapState } from '../../wire/state.ts'
 import { Narrator } from '../lab-state/narrator.ts'
 import { Timeline } from '../timeline/timeline.ts'
@@ -27,7 +28,8 @@ export interface Playback {
 }
 
 export function playbackOf({ head, lines }: Recording): Playback {
-  const timeline = new Timeline(new Map(head.tasks.map(({ id, title }) => [id, title])))
+  const titles = new Map(head.tasks.map(({ id, title }) => [id, title]))
+  const timeline = new Timeline(titles, membersIn(lines))
   const narrator = new Narrator()
   const maps: { ms: number; map: MapState }[] = [{ ms: 0, map: initialMap(head.nodes) }]
   const story: Announcement[] = []

@@ -11,6 +11,7 @@ import { errorBlock } from '../elements/error-block.ts'
 import { followState } from '../lab-state/follow-state.ts'
 import { askForHelp } from './ask-for-help.ts'
 import { notices } from './notices.ts'
+import { ownTeam } from './own-team.ts'
 import { timeLeft } from './time-left.ts'
 
 adoptStyles(css)
@@ -24,12 +25,15 @@ class ClassSeat extends HTMLElement {
   readonly #error = el('div', { class: 'seat-error', role: 'alert', hidden: true })
   readonly #help = askForHelp((action) => this.#act(action))
   readonly #notices = notices((action) => this.#act(action))
+  readonly #team = ownTeam((action) => this.#act(action), this.#notices.element)
 
   connectedCallback() {
     if (this.#abort) return
     this.#abort = new AbortController()
     const { signal } = this.#abort
     this.append(this.#time, this.#help.element, this.#notices.element, this.#error)
+    this.#help.element.before(this.#team.element)
+    this.#team.follow(signal)
     void followState<SeatState>('/ws/seat', { state: (state) => this.#show(state) }, signal)
     const clock = setInterval(() => this.#tick(), CLOCK_MS)
     signal.addEventListener('abort', () => clearInterval(clock))
@@ -44,6 +48,7 @@ class ClassSeat extends HTMLElement {
     this.#state = state
     this.#help.render(state)
     this.#notices.render(state)
+    this.#team.render(state)
     this.#tick()
   }
 

@@ -1,6 +1,8 @@
 /** The lines of evidence for a verdict, one below the other: in words, and as they were written. */
 import type { Evidence } from '../../wire/evidence.ts'
+import type { Members } from '../../wire/seats.ts'
 import { button, el, setText } from '../elements/dom.ts'
+import type { Timeline } from './timeline.ts'
 import { clockTime } from './view.ts'
 import { lineWords } from './words.ts'
 
@@ -37,19 +39,24 @@ export function evidenceList(goTo: (ms: number) => void, left: () => void) {
     show(
       task: string,
       lines: readonly Evidence[],
-      startedAt: number,
+      { startedAt, members }: Timeline,
       whenClosed: () => void,
     ): void {
       closed = whenClosed
       setText(title, `Evidence for “${task}”`)
-      list.replaceChildren(...lines.map((line) => entry(line, startedAt, goTo)))
+      list.replaceChildren(...lines.map((line) => entry(line, startedAt, members, goTo)))
       element.hidden = false
       title.focus({ preventScroll: true })
     },
   }
 }
 
-function entry(line: Evidence, startedAt: number, goTo: (ms: number) => void): HTMLElement {
+function entry(
+  line: Evidence,
+  startedAt: number,
+  members: Members,
+  goTo: (ms: number) => void,
+): HTMLElement {
   const time = button(clockTime(line.ms, startedAt, true), 'link-button', () => goTo(line.ms))
   return el(
     'li',
@@ -61,7 +68,7 @@ function entry(line: Evidence, startedAt: number, goTo: (ms: number) => void): H
         'summary',
         {},
         el('span', { class: 'evidence-number' }, `#${line.n}`),
-        ` ${lineWords(line)}`,
+        ` ${lineWords(line, members)}`,
       ),
       el('pre', { tabindex: '0' }, JSON.stringify(line, null, 1)),
     ),

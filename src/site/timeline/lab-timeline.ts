@@ -59,7 +59,8 @@ class LabTimeline extends TimelinePanel {
     const { labs, run } = labState()
     const tasks = labs.find(({ id }) => id === run?.lab)?.tasks ?? []
     const titles = new Map(tasks.map(({ id, title }) => [id, title]))
-    const whole = { name, timeline: new Timeline(titles), lines: [] as Evidence[] }
+    const members = run?.team?.members
+    const whole = { name, timeline: new Timeline(titles, members), lines: [] as Evidence[] }
     this.shown = whole
     this.#wanted = undefined
     this.closeEvidence()
@@ -71,7 +72,7 @@ class LabTimeline extends TimelinePanel {
       },
       // Lanes whose source reports only changes, such as that of the Nodes, may be missing in the preview.
       preview: (lines) => {
-        const timeline = new Timeline(titles)
+        const timeline = new Timeline(titles, members)
         for (const line of lines) timeline.append(line)
         this.shown = { name, timeline, lines }
         this.setLoading('loading')

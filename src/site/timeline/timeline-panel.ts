@@ -291,7 +291,7 @@ export abstract class TimelinePanel extends HTMLElement {
     const [from, to] = [Math.min(...this.#lit), Math.max(...this.#lit)]
     const room = Math.max((to - from) * 0.25, 5_000)
     this.lookAt({ from: from - room, to: to + room })
-    this.#evidence.show(title, found, this.timeline.startedAt, () => {
+    this.#evidence.show(title, found, this.timeline, () => {
       this.#lit = []
       this.#setMeasuring(false)
     })

@@ -490,3 +490,26 @@ it('shows the new holder of the address, even if the former one releases it late
   claim(3000, 'lb-1', false)
   expect(row('address')).toEqual(['lb-2 1000-2000', 'lb-1 2000-3000', 'no holder 3000-3000'])
 })
+
+it('the marks of a team’s lab name the member, or else the team', () => {
+  const timeline = new Timeline(new Map(), [{ seat: 1, name: 'Ann' }])
+  const kill = { kind: 'fault', fault: 'kill', target: 'cp-1/etcd', phase: 'begin' } as const
+  const observations: readonly Observation[] = [
+    { ...kill, by: 'learner', seat: 1 },
+    { ...kill, by: 'learner', seat: 2 },
+    { ...kill, by: 'learner' },
+    { ...kill, by: 'schedule' },
+    { kind: 'answer', task: 'leader', value: 'cp-2', seat: 1 },
+    { kind: 'director', event: 'start', seat: 1 },
+    { kind: 'director', event: 'cover' },
+    { kind: 'lab', state: 'resetting', seat: 1 },
+  ]
+  for (const [n, each] of observations.entries())
+    timeline.append({ n, at: iso(n), ms: n, epoch: 1, ...each })
+  expect(timeline.marks.map(({ words }) => words)).toEqual([
+    ...['Ann', 'seat 2', 'the team', 'the lab'].map((who) => `${who}: kill cp-1/etcd`),
+    'Ann answered cp-2',
+    'Ann ran lab start',
+    'reset by Ann',
+  ])
+})

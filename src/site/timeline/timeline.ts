@@ -8,9 +8,11 @@ import type {
   Evidence,
   EvidenceHead,
   FaultObservation,
+  FromSeat,
   GapObservation,
   ProcessObservation,
 } from '../../wire/evidence.ts'
+import { type Members, whoOfTeam } from '../../wire/seats.ts'
 import { faultMark } from '../lab-state/fault-words.ts'
 import { EtcdViews } from './etcd-views.ts'
 import { hides, isProbed } from './lane-kinds.ts'
@@ -26,6 +28,8 @@ import { LeaseLanes } from './lease-lanes.ts'
 const HOLE_MS = 7_000
 /** If the clock jumps by more than this, the machine was asleep. Corrections of the clock are smaller. */
 const SLEPT_MS = 1_000
+/** A longer answer, such as a whole file, would cover the labels of other marks. */
+const ANSWER_SHOWN_CHARS = 30
 
 export class Timeline {
   readonly #lanes = new LaneRows()
@@ -44,10 +48,12 @@ export class Timeline {
   readonly #passed = new Set<string>()
   #version = 0
   readonly #titles: ReadonlyMap<string, string>
+  readonly members: Members
 
   /** `titles`: the titles of the tasks, for the marks of their verdicts. */
-  constructor(titles: ReadonlyMap<string, string> = new Map()) {
+  constructor(titles: ReadonlyMap<string, string> = new Map(), members?: Members) {
     this.#titles = titles
+    this.members = members
   }
 
   /** Increases with every change that may affect the drawing. */
@@ -146,12 +152,17 @@ export class Timeline {
       case 'note':
         this.#marks.push({ ms: line.ms, kind: 'note', words: line.text, line: line.n })
         return
-      // The timeline does not show these kinds of evidence.
       case 'answer':
+        return this.#step(
+          line,
+          `answered ${line.value.length > ANSWER_SHOWN_CHARS ? 'a question' : line.value}`,
+        )
+      case 'director':
+        return this.#step(line, 'ran lab start')
+      // The timeline does not show these kinds of evidence.
       case 'autoscaler':
       case 'balancer':
       case 'command':
-      case 'director':
       case 'edit':
       case 'endpoints':
       case 'members':
@@ -168,7 +179,7 @@ export class Timeline {
     this.#lanes.reach(ms, HOLE_MS)
   }
 
-  #lab({ state, stage, ms, n, by }: Extract<Evidence, { kind: 'lab' }>): void {
+  #lab({ state, stage, ms, n, by, seat }: Extract<Evidence, { kind: 'lab' }>): void {
     this.#live = state !== 'paused' && state !== 'resetting' && state !== 'ended'
     this.#over = state === 'ended' || state === 'resetting'
     if (stage !== undefined) return
@@ -186,8 +197,16 @@ export class Timeline {
       this.#claims = []
       this.#lanes.end(ms)
     }
+    const who = seat ? ` by ${whoOfTeam(seat, this.members)}` : ''
     if (state === 'ready' || state === 'paused' || state === 'resetting')
-      this.#marks.push({ ms, kind: 'lab', words: LAB_WORDS[state], line: n })
+      this.#marks.push({ ms, kind: 'lab', words: LAB_WORDS[state] + who, line: n })
+  }
+
+  /** Marks what a member of a team has done. A learner who works alone needs no such mark. */
+  #step({ ms, n, seat }: EvidenceHead & FromSeat, what: string): void {
+    if (!seat) return
+    const words = `${whoOfTeam(seat, this.members)} ${what}`
+    this.#marks.push({ ms, kind: 'note', words, line: n })
   }
 
   #api(line: EvidenceHead & ApiObservation): void {
@@ -255,7 +274,8 @@ export class Timeline {
   #fault(line: EvidenceHead & FaultObservation): void {
     if (line.hidden) return
     this.#leases.fault(line)
-    this.#marks.push({ ms: line.ms, kind: 'fault', words: faultMark(line), line: line.n })
+    const words = faultMark(line, this.members)
+    this.#marks.push({ ms: line.ms, kind: 'fault', words, line: line.n })
   }
 
   #gap({ source, from, to }: EvidenceHead & GapObservation): void {

@@ -1,6 +1,12 @@
 /** The timeline in words: for its cursor, for screen readers, and for the evidence for a verdict. */
 import { duration } from '../../lib/duration.ts'
-import type { ApiObservation, AppObservation, Evidence } from '../../wire/evidence.ts'
+import type {
+  ApiObservation,
+  AppObservation,
+  Evidence,
+  FaultObservation,
+} from '../../wire/evidence.ts'
+import { type Members, whoOfTeam } from '../../wire/seats.ts'
 import { faultMark } from '../lab-state/fault-words.ts'
 import { isRare } from './lane-kinds.ts'
 import { type Lane, type Span, spanAt } from './lanes.ts'
@@ -50,8 +56,13 @@ function answerWords({
   return `${late ? slowWords(tookMs) : ok ? 'ok' : reason}, ${count}×`
 }
 
+function actorOf({ by, seat }: FaultObservation, members: Members): string {
+  if (by === 'schedule') return 'the lab'
+  return (by === 'learner' ? whoOfTeam(seat, members) : undefined) ?? by
+}
+
 /** Returns a short description of a line of evidence. */
-export function lineWords(line: Evidence): string {
+export function lineWords(line: Evidence, members?: Members): string {
   switch (line.kind) {
     case 'process': {
       const how = line.signal ?? (line.code === undefined ? '' : `status ${line.code}`)
@@ -63,7 +74,7 @@ export function lineWords(line: Evidence): string {
       return `${line.holder} renewed ${line.name}`
     case 'fault':
       if (line.seen) return faultMark(line)
-      return `${line.phase === 'end' ? 'end of ' : ''}${line.fault} ${line.target} (by ${line.by})`
+      return `${line.phase === 'end' ? 'end of ' : ''}${line.fault} ${line.target} (by ${actorOf(line, members)})`
     case 'api':
       return `${line.op} through ${line.target}: ${answerWords(line)}`
     case 'app':
@@ -87,7 +98,7 @@ export function lineWords(line: Evidence): string {
     case 'pod':
       return `Pod ${line.namespace}/${line.name}: ${line.deleted ? 'deleted' : line.ready ? 'ready' : 'not ready'}${line.reason ? ` (${line.reason})` : ''}`
     case 'answer':
-      return `you answered ${line.value}`
+      return `${whoOfTeam(line.seat, members) ?? 'you'} answered ${line.value}`
     case 'note':
       return line.text
     case 'balancer':
