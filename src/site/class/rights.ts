@@ -50,6 +50,7 @@ export function seatActions(
 export type ClassAction =
   | 'invite'
   | 'roster'
+  | 'teams'
   | 'labs'
   | 'fault'
   | 'pause'
@@ -68,5 +69,16 @@ export function classActions(
   if (role !== 'owner' && role !== 'instructor') return []
   const exports = ['results', 'gradebook', 'export'] as const
   if (closedAt !== null) return ['settings', ...exports, 'forget']
-  return ['invite', 'roster', 'labs', 'fault', 'pause', 'settings', ...exports, 'close', 'forget']
+  return [
+    'invite',
+    'roster',
+    'teams',
+    'labs',
+    'fault',
+    'pause',
+    'settings',
+    ...exports,
+    'close',
+    'forget',
+  ]
 }

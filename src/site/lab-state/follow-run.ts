@@ -29,8 +29,11 @@ export function followRun(name: string, onEnd: OnEnd, signal: AbortSignal) {
     },
     refused: () => void tried(askWhyRefused),
     crowded: (message: string) => update({ error: { code: 'too-many-sockets', message } }),
-    gone: (how: RunEnd) =>
-      onEnd(how === 'ended' ? 'The lab has stopped. Start it again.' : '', how),
+    gone(how: RunEnd) {
+      onEnd(how === 'ended' ? 'The lab has stopped. Start it again.' : '', how)
+      // A learner who has left the lab's team cannot replay it. A notice of the class says what has happened.
+      if (how === 'not-shown' && !labState().isGuest) update({ endedRun: null })
+    },
   }
   /**
    * Browsers do not say why a connection was refused. This request reports an expired session, a lab that has ended in the
@@ -94,6 +97,8 @@ function onEvent(event: AgentEvent, narrator: Narrator, onEnd: OnEnd) {
 function onRunEvent(run: RunSummary, onEnd: OnEnd) {
   if (run.state === 'ended' && run.exam)
     return onEnd('Your attempt at the exam has ended, and was handed in.', 'ended')
+  if (run.state === 'ended' && run.team)
+    return onEnd('Your team’s lab was ended. Your results are kept.', 'ended')
   if (run.state === 'ended')
     return onEnd('The lab was ended on another page, or from the command line.', 'ended')
   const { run: before, woken } = labState()

@@ -14,6 +14,7 @@ import { askForHelp } from './ask-for-help.ts'
 import { countdown } from './countdown.ts'
 import { joinDebriefing } from './debriefing/index.ts'
 import { notices } from './notices.ts'
+import { ownTeam } from './own-team.ts'
 import { timeLeft } from './time-left.ts'
 
 adoptStyles(css)
@@ -30,12 +31,23 @@ class ClassSeat extends HTMLElement {
   readonly #error = el('div', { class: 'seat-error', role: 'alert', hidden: true })
   readonly #help = askForHelp((action) => this.#act(action))
   readonly #notices = notices((action) => this.#act(action))
+  readonly #team = ownTeam((action) => this.#act(action), this.#notices.element)
 
   connectedCallback() {
     if (this.#abort) return
     this.#abort = new AbortController()
     const { signal } = this.#abort
-    this.append(this.#who, this.#timer.element, this.#time, this.#assignments, this.#help.element, this.#notices.element, this.#error)
+    this.append(
+      this.#who,
+      this.#timer.element,
+      this.#time,
+      this.#assignments,
+      this.#team.element,
+      this.#help.element,
+      this.#notices.element,
+      this.#error,
+    )
+    this.#team.follow(signal)
     void followState<SeatState>('/ws/seat', { state: (state) => this.#show(state) }, signal)
     joinDebriefing(signal)
     const clock = setInterval(() => this.#tick(), CLOCK_MS)
@@ -57,6 +69,7 @@ class ClassSeat extends HTMLElement {
     this.#assignments.hidden = !state.assignments
     this.#help.render(state)
     this.#notices.render(state)
+    this.#team.render(state)
     this.#tick()
   }
 

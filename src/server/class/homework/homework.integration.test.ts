@@ -261,12 +261,12 @@ test('a team hands in homework together, but each member takes an exam alone', a
   ])
 
   await owner.post('/class/assignments/1/remove')
-  const { assignment } = await owner.post<FollowedAssignment>('/class/assignments', {
+  const { id } = await owner.post<FollowedAssignment>('/class/assignments', {
     ...EXAM,
     dueAt: inMinutes(120),
   })
   // Ben begins first, while the team's lab, which Ann owns, may still be running.
-  const start = `/seat/assignments/${assignment.id}/start`
+  const start = `/seat/assignments/${id}/start`
   const bens = await ben.post<RunSummary>(start, TOUR)
   const anns = await ann.post<RunSummary>(start, TOUR)
   expect(new Set([shared.name, anns.name, bens.name]).size).toBe(3)
