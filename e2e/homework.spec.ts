@@ -15,7 +15,9 @@ async function openSchool(page: Page, browser: Browser, stack: AsyncDisposableSt
   const labs = stack.use(await gradedLabs())
   const server = await startServer({ port: 0, state, runs: labs.runs })
   stack.defer(() => server.close())
-  stack.defer(async () => void (await page.goto('about:blank')))
+  stack.defer(async () => {
+    await page.goto('about:blank')
+  })
   const { origin } = new URL(server.url)
   await page.goto(server.url.replace('/#', '/class/#'))
   await expect(page.locator('.opening-form')).toBeVisible()

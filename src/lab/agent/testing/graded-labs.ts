@@ -30,7 +30,7 @@ import type { Lab } from '../lab.ts'
 import { createPresence } from '../presence.ts'
 import { createTerminals } from '../terminals.ts'
 
-export type GradedLab = Awaited<ReturnType<typeof startLab>>
+type GradedLab = Awaited<ReturnType<typeof startLab>>
 
 const graderOf = (isSolved: () => boolean) =>
   defineGrader({

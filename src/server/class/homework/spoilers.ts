@@ -5,7 +5,7 @@ import { unescape } from 'node:querystring'
 import { gunzipSync } from 'node:zlib'
 import type { CourseLesson } from '../../pool/course.ts'
 
-export interface Spoiler {
+interface Spoiler {
   readonly kind: 'lesson' | 'recording'
   readonly lab: string
 }
