@@ -60,7 +60,7 @@ test('a request that follows a lab ends with the consent, even if nothing happen
 })
 
 test('for a recording, the lab of somebody else is not even asked', async () => {
-  const [ann, ben] = [await learner('Ann'), await learner('Ben')]
+  const [ann, ben] = [await learner('Ann Hill'), await learner('Ben')]
   const connect = vi.spyOn(fake.runs, 'connect')
   for (const cookie of [ben.cookie, opened.owner]) {
     const refused = await fixture.api(cookie, 'GET', `/api/archives/${ann.run}`)

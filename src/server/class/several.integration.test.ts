@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { checkoutDir } from '../../lib/paths.ts'
 import type { ClassFile, ClassState } from '../../wire/class-api.ts'
-import { cookieOf, knock, startFixture, type Fixture } from '../fakes.ts'
+import { knock, startFixture, type Fixture } from '../fakes.ts'
 import { fakeRuns } from './labs/fake-runs.ts'
 import { CLASS_LIMITS } from './limits.ts'
 import { base64, openClass } from './testing.ts'
@@ -64,7 +64,7 @@ const statusOf = async (cookie: string, method: string, path: string, query = ''
   method === 'WS'
     ? knock(fixture, path + query, { cookie }).then(
         (socket) => (socket.close(), 101),
-        (error: Error) => Number(error.message.slice('HTTP '.length)),
+        (error: unknown) => Number(/HTTP (\d+)/.exec(String(error))?.[1]),
       )
     : (await fixture.api(cookie, method, path + query, BODIES[path])).status
 
@@ -155,7 +155,7 @@ test('a name is taken once in a class, also by a change of the name', async () =
 
 test('a browser keeps its seat when it joins another class, until its user says “This is not me”', async () => {
   const { cookie: first } = await a.join({ name: 'Sam' })
-  const cookiesOf = ({ headers }: Parameters<typeof cookieOf>[0]) =>
+  const cookiesOf = ({ headers }: Awaited<ReturnType<typeof post>>) =>
     headers['set-cookie']?.map((each) => each.split(';')[0]).join('; ') ?? ''
   const closed = once(await knock(fixture, '/ws/seat', { cookie: first }), 'close')
   const inB = cookiesOf(await post(first, '/api/join', { code: b.code, name: 'Sam' }))

@@ -88,7 +88,8 @@ test('courses are open beside each other and beside a class with a code', async 
   const stateOf = async (session: string, query = '') =>
     (await fixture.api(session, 'GET', `/api/class${query}`)).json
   const { id, code } = await stateOf(first.session)
-  expect((await stateOf(other.session, `?class=${String(id)}`))['title']).toBe('Networks')
+  expect((await stateOf(other.session))['title']).toBe('Networks')
+  expect((await stateOf(other.session, `?class=${String(id)}`)).error?.code).toBe('forbidden')
   const joined = await fixture.api('', 'POST', '/api/join', { code, name: 'Eve' })
   expect(joined.json.error?.code).toBe('bad-code')
   await fixture.api(owner, 'POST', '/api/class/open', { title: 'HA day', sharedUser: true })
