@@ -56,7 +56,7 @@ async function loadClient(way: number | Connect) {
           connect: (_, done) =>
             void way().then(
               (socket) => done(null, socket),
-              (error: Error) => done(error, null),
+              (error: unknown) => done(error as Error, null),
             ),
         })
   return (url: string, init: RequestInit): Promise<Response> => fetch(url, { ...init, dispatcher })

@@ -50,7 +50,7 @@ export async function* entriesOf(
 }
 
 /** Of a log that is growing, this is the part that exists now. */
-async function* fileAt(source: string, path: string): AsyncIterable<Entry> {
+async function* fileAt(source: string, path: string): AsyncIterable<Entry, void> {
   await using file = await open(
     source,
     constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK,

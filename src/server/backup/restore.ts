@@ -72,7 +72,8 @@ async function unpackInto(folder: string, source: Readable, signal: AbortSignal)
     const path = join(folder, entry.path)
     if (entry.bytes === null) {
       folders.push(entry)
-      return void (await mkdir(path, { mode: 0o700 }))
+      await mkdir(path, { mode: 0o700 })
+      return
     }
     // A small backup can unpack to any size. This refuses it before the disk is full.
     const { bavail, bsize } = await statfs(folder)

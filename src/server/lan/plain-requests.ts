@@ -24,7 +24,7 @@ export function plainRule(origin: string, ownerKey: OwnerKey): PlainRule {
     allows,
     around: (receive) => (request, response) => {
       const { url = '' } = request
-      if (url === '/healthz' || allows(request)) return void receive(request, response)
+      if (url === '/healthz' || allows(request)) return receive(request, response)
       // Browsers try `http` for an address that is typed with a port. They keep the code in the fragment.
       response.writeHead(302, {
         location: origin + (/^\/[!-~]*$/.test(url) ? url : '/'),
