@@ -32,20 +32,25 @@ interface ServerFile {
   readonly port: number
 }
 
-interface HalabOptions {
+export interface HalabOptions {
   /** Https origin of the proxy in front of the server, if there is one. */
   readonly publicOrigin?: string
   /** Folder of a course to serve instead of halab's. */
   readonly course?: string
   /** A database with which the server starts. It gets a copy. */
   readonly database?: string
+  /** Further options of `halab serve`. */
+  readonly args?: readonly string[]
+  /** The words before `halab` in every command, such as those that enter a namespace. */
+  readonly within?: readonly string[]
   /** Further environment variables. */
   readonly env?: NodeJS.ProcessEnv
 }
 
 /** Starts halab. It starts no labs in advance, because these would slow down most tests. */
 export async function startHalab(options: HalabOptions = {}): Promise<Halab> {
-  const { publicOrigin, course, database, env: given } = options
+  const { publicOrigin, course, database, env: given, args: more = [], within = [] } = options
+  const [program, ...first] = [...within, PROGRAM]
   // The server would install the programs in the background, and the first tests would run out of time.
   await resolveToolchain()
   await resolveSets(['crictl'])
@@ -64,7 +69,8 @@ export async function startHalab(options: HalabOptions = {}): Promise<Halab> {
   if (database !== undefined) await cp(database, join(env.HALAB_STATE, 'halab.sqlite'))
   const serve = async (port: string) => {
     const own = course === undefined ? [] : ['--course', course]
-    const started = spawn(PROGRAM, ['serve', '--port', port, '--pool', '0', '--json', ...own], {
+    const words = ['serve', '--port', port, '--pool', '0', '--json', ...own, ...more]
+    const started = spawn(program, [...first, ...words], {
       env,
       stdio: ['ignore', 'pipe', 'inherit'],
     })
@@ -76,7 +82,7 @@ export async function startHalab(options: HalabOptions = {}): Promise<Halab> {
   let server = await serve('0')
   const { port } = await serverFile()
   const cli = async (...args: string[]) => {
-    const { stdout } = await execa(PROGRAM, args, { env, reject: false })
+    const { stdout } = await execa(program, [...first, ...args], { env, reject: false })
     return stdout
   }
   return {
