@@ -103,7 +103,7 @@ test('an exam in the other class gives no hint and no verdict, by any route or c
   const right = await type(cordula, `lab answer find-leader $(${holder} | cut -d_ -f1); echo $?`)
   expect(right.replace(/cp-\d/, 'w-1')).toBe(wrong)
   await type(cordula, 'kubectl create configmap first-steps --from-literal=from=workstation')
-  for (const command of ['hint use-kubectl', 'check', 'check use-kubectl --json', 'reset --yes'])
+  for (const command of ['hint use-kubectl', 'check', 'check use-kubectl --json', 'reset'])
     expect(await type(cordula, `lab ${command}`)).toMatch(/This lab is an exam/i)
   expect(await type(cordula, 'lab evidence --kind verdict --json')).not.toMatch(/"status"/)
   const files = 'find / -path /proc -prune -o -name solution.sh -print 2>/dev/null'

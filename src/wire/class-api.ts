@@ -253,6 +253,8 @@ export interface ClassState extends ClassTime {
   readonly labs: ClassLabs
   /** How many people the roster lists; null without a roster. */
   readonly rosterSize: number | null
+  /** Set while the lab of the class's lesson is under an exam. */
+  readonly isExamLesson?: true
 }
 
 /** A class whose data has not been deleted yet. */

@@ -84,6 +84,7 @@ export function createClassParts(options: ClassOptions): ClassParts {
     consents,
     course,
     homework,
+    isExamLab,
     joinPage: `${origin}/join/`,
     fingerprint: options.fingerprint,
     progressOf: (person) => progressOf(person).read(),

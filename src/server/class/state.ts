@@ -26,6 +26,7 @@ import { commonReasons } from './common-reasons.ts'
 import type { Consents } from './consents.ts'
 import { currentTask } from './current-task.ts'
 import { dayOf, dayOfMember } from './days/index.ts'
+import type { IsExamLab } from './homework/exam-labs.ts'
 import type { LabTexts } from './hints.ts'
 import type { HomeworkBook } from './homework/book.ts'
 import { reportedRun } from './own-machines.ts'
@@ -37,6 +38,7 @@ export interface ClassSources extends LabTexts {
   readonly activity: Activity
   readonly consents: Consents
   readonly homework: HomeworkBook
+  readonly isExamLab: IsExamLab
   readonly course: readonly CourseLesson[]
   /** Address of the page to join, without the code. */
   readonly joinPage: string
@@ -64,6 +66,7 @@ export function classState(sources: ClassSources, record: ClassRecord, viewer: P
   const seats = learners.map((member) => tileOf(sources, sight, member)).sort(byNeed)
   const { id, title, openedAt, endsAt, closedAt, forgetAt, seatLimit, isLocked } = record
   const { lesson, lessons, message } = record
+  const lessonLab = sources.course.find((each) => each.id === lesson)?.lab
   return {
     id,
     title,
@@ -92,6 +95,7 @@ export function classState(sources: ClassSources, record: ClassRecord, viewer: P
       .map(({ role, name, seat }) => ({ role, name, seat })),
     labs: labsOf(record.id),
     rosterSize: book.rosterSize(record.id),
+    ...(lessonLab && sources.isExamLab(id, lessonLab) && { isExamLesson: true }),
   }
 }
 

@@ -68,6 +68,7 @@ test('learners are done when they have passed the lab of the class’s lesson', 
   expect(doneWithLesson({ seats, lesson: 'start/welcome' }, course)).toBe(1)
   expect(doneWithLesson({ seats, lesson: 'etcd/quorum' }, course)).toBe(0)
   expect(doneWithLesson({ seats, lesson: 'start/why' }, course)).toBeNull()
+  expect(doneWithLesson({ seats, lesson: 'start/welcome', isExamLesson: true }, course)).toBeNull()
   expect(doneWithLesson({ seats, lesson: null }, course)).toBeNull()
 })
 

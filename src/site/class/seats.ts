@@ -78,11 +78,12 @@ export function helpQueue(seats: readonly SeatTile[]): readonly SeatTile[] {
     .sort((a, b) => since(a).localeCompare(since(b)) || a.seat - b.seat)
 }
 
-/** How many learners have finished the class's lesson; null if the class is on no lesson with a lab. */
+/** How many learners have finished the class's lesson; null if the lesson has no lab, or if its lab is an exam. */
 export function doneWithLesson(
-  { seats, lesson }: Pick<ClassState, 'seats' | 'lesson'>,
+  { seats, lesson, isExamLesson }: Pick<ClassState, 'seats' | 'lesson' | 'isExamLesson'>,
   course: CourseOutline,
 ): number | null {
+  if (isExamLesson) return null
   const found = lessonOf(course, lesson)
   return found?.lab === undefined ? null : seats.filter((seat) => hasFinished(found, seat)).length
 }

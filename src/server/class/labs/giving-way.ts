@@ -35,15 +35,18 @@ export function createGivingWay(sources: Sources): () => RunSummary | undefined 
     if (supply.lacking(starts.map(({ lab }) => lab)) > 0) return []
     const counts = countByClass([...needs.inUse(), ...line.slice(0, fitting)])
     const countOf = (classId: string) => counts.get(classId) ?? 0
-    return labs.all
-      .toReversed()
-      .filter(({ run }) => run.state === 'ready')
-      .filter(({ learner }) => countOf(learner.classId) >= countOf(blocked.classId) + 2)
-      .sort(
-        (a, b) =>
-          countOf(b.learner.classId) - countOf(a.learner.classId) ||
-          b.run.startedAt.localeCompare(a.run.startedAt),
-      )
+    return (
+      labs.all
+        .toReversed()
+        // The time of an exam would continue during the pause.
+        .filter(({ run }) => run.state === 'ready' && !run.exam)
+        .filter(({ learner }) => countOf(learner.classId) >= countOf(blocked.classId) + 2)
+        .sort(
+          (a, b) =>
+            countOf(b.learner.classId) - countOf(a.learner.classId) ||
+            b.run.startedAt.localeCompare(a.run.startedAt),
+        )
+    )
   }
 
   return () => {
