@@ -104,6 +104,7 @@ export const NOTES: Readonly<Record<StepId, StepNotes>> = {
   },
   debriefing: {
     say: [
+      'Open “Debriefing” on the projector, and let the room compare its times with the theory. Then ask:',
       'Which failure did users notice, and for how long? Not the loss of the control plane or of a leader, but that of a worker, until its Pod left the Service.',
       'Which pause was a timer, and which was work? The lease, the grace period and the toleration are timers. Starting a process or a Pod is work.',
       'What would have happened with two members, or with three in two zones? Losing either member, or the zone with two, stops all writes.',
