@@ -31,7 +31,9 @@ export function sendPredictions(signal: AbortSignal): void {
     const option = [...element.querySelectorAll('input')].indexOf(target)
     void send(`${lesson} ${prediction}`, { lesson, prediction, option })
   }
-  const onToggle = ({ target }: Event) => void (target && seen.add(target))
+  const onToggle = ({ target }: Event) => {
+    if (target) seen.add(target)
+  }
   document.addEventListener('click', onClick, { signal })
   document.addEventListener('toggle', onToggle, { signal, capture: true })
   const again = setInterval(() => {
