@@ -8,7 +8,7 @@ const OF_SERVER =
   /[`“](halab|npm) | --\w|[A-Z]_[A-Z]|(^|[ (])\/\S+\/|\w\.(ts|json|md|sqlite)\b|'s log|’s log/
 
 /** The error as the reader of this page should get it. A learner with `halab join` does run the machine. */
-export function forReader({ code, message, hint }: ErrorBody): ErrorBody {
+function forReader({ code, message, hint }: ErrorBody): ErrorBody {
   const { person } = labState()
   const isInClass = person
     ? person.role === 'learner' && !person.hasOwnMachine
