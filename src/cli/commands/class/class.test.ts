@@ -206,7 +206,11 @@ const ANN: SeatTile = {
 
 test('show says in words on which task of which lab a learner is stuck, and why', async () => {
   const reason = { lab: 'tour', task: 'map', code: 'value-differs', seats: [1, 2], hint: 'Look.' }
-  const state = { ...STATE, seats: [ANN], reasons: [{ ...reason, words: ANN.current }] }
+  const state = {
+    ...STATE,
+    seats: [ANN, { ...ANN, seat: 2, standing: 'working' }],
+    reasons: [{ ...reason, words: ANN.current }],
+  }
   await using _server = await scriptedServer({ 'GET /api/class': state })
   const { stdout } = await halab(['class', 'show'])
   expect(stdout).toMatch(
@@ -215,6 +219,7 @@ test('show says in words on which task of which lab a learner is stuck, and why'
   expect(stdout).toMatch(
     /^1 +Instructor \(roster: Ann Hill\) +stuck .* task 2 of “A tour”\n +Task 2: Create it\n +It is \[2J wrong\.$/m,
   )
+  expect(stdout).toMatch(/^2 .* working .*\n +Task 2: Create it$/m)
   expect(stdout).not.toContain('value-differs')
 })
 

@@ -56,13 +56,14 @@ export function renderClass(state: ClassState, io: Io, nowMs: number, most = Inf
 const indented = (...lines: readonly (string | null | undefined)[]): readonly string[] =>
   lines.flatMap((line) => (line ? `      ${oneLine(line)}` : []))
 
-/** Adds the task and its verdict below the row of each learner who needs attention. */
+/** Adds the task and its verdict below the row of each learner who needs attention, or works on a wrong attempt. */
 function withReasons(rows: string, seats: readonly SeatTile[]): string {
   return rows
     .split('\n')
     .flatMap((line, n) => {
       const { current, standing } = seats[n - 1] ?? {}
-      if (!current || (standing !== 'stuck' && standing !== 'hand')) return line
+      const needsHelp = standing === 'stuck' || standing === 'hand'
+      if (!current || !(needsHelp || (current.isTried && standing === 'working'))) return line
       return [line, ...indented(taskTitle(current), current.why)]
     })
     .join('\n')
