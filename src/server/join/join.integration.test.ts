@@ -205,7 +205,7 @@ test('an instructor sees the lab of a learner’s own machine only while the lea
 
   const closed = ended(terminal)
   await own.page('POST', '/api/seat/watchers', { watcher: asking.id, allow: false })
-  expect(await closed).toEqual({ code: 4403, reason: 'the learner has ended this' })
+  expect(await closed).toEqual({ code: 4403, reason: 'access has ended' })
   expect((await look()).status).toBe(404)
   expect(page.readyState).toBe(page.OPEN)
 })
