@@ -106,10 +106,11 @@ export async function startHalab(options: HalabOptions = {}): Promise<Halab> {
       server = await serve(String(port))
     },
     async stop() {
-      await cli('down', '--all')
       const ended = once(server, 'exit')
       server.kill('SIGTERM')
       await ended
+      // This comes last, because a server with a class would start new labs.
+      await cli('down', '--all')
       await keepArchives(env.HALAB_STATE)
       await rm(folder, { recursive: true, force: true })
     },

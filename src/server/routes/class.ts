@@ -4,7 +4,7 @@ import { z } from 'zod'
 import { HalabError } from '../../lib/errors.ts'
 import type { ClassListing, ClassState, ClassWarnings, OpenedClass } from '../../wire/class-api.ts'
 import { CHANGE, CLAIM, EXTEND, INVITE, MESSAGE, NAME, OPEN, SEAT } from '../class/input.ts'
-import { cleanName } from '../class/joining.ts'
+import { cleanName, requireFreeName } from '../class/joining.ts'
 import { chooseClass } from '../class/choose.ts'
 import { showCode } from '../class/codes.ts'
 import { dayOf } from '../class/days/index.ts'
@@ -103,6 +103,8 @@ export function classRoutes(app: FastifyInstance, context: ServerContext): void 
     const name = cleanName(check(NAME, request.body).name)
     if (!name) throw new HalabError('bad-input', 'Enter the name that others should see')
     const learner = learnerOf(context, request)
+    const others = classes.learners(learner.classId).filter(({ id }) => id !== learner.id)
+    requireFreeName(name, others)
     classes.saveMember({ ...learner, name })
     logRequest(context, request, learner.classId, `renamed the learner on seat ${learner.seat}`)
     return stateOf(context, request)

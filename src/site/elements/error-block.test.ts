@@ -1,5 +1,4 @@
 import { afterEach, expect, test, vi } from 'vitest'
-import { diskTrouble } from '../../lib/disk/trouble.ts'
 import type { PersonSummary } from '../../wire/person.ts'
 import { update } from '../lab-state/store.ts'
 import { errorWords } from './error-block.ts'
@@ -44,7 +43,11 @@ test.each([
 
 test('a learner reads that the disk is full, and no path or grader’s file', () => {
   update({ person: ANN })
-  const full = diskTrouble({ code: 'ENOSPC' }, { what: 'progress waits', path: '/srv/halab/state' })
+  const full = {
+    code: 'disk-full',
+    message: 'The disk is full: progress waits.',
+    hint: 'Free some space on the disk that has /srv/halab/state.',
+  }
   expect(errorWords(full)).toBe(`The disk is full: progress waits. ${TELL}`)
   const threw = { code: 'grader-threw', message: 'graders/tour.ts: the check of a threw: boom' }
   expect(errorWords(threw)).toBe(`Something has failed on the server. ${TELL}`)

@@ -99,7 +99,9 @@ function teamWords({ team, seat }: SeatState): string {
 
 function ownLabWords(): string {
   const { run } = labState()
-  return run && !run.team ? `The lab ${run.name} is only yours. End it to work with the team.` : ''
+  if (!run || run.team) return ''
+  if (run.exam) return 'In an exam, each member has a lab of their own.'
+  return `The lab ${run.name} is only yours. End it to work with the team.`
 }
 
 function watcherNotice({ id, name }: SeatTeam['watchers'][number], act: Act): HTMLElement {
