@@ -91,6 +91,8 @@ test('a wrong way still counts when its learner has corrected it', async () => {
     ms: line.ms + 3_600_000,
   }))
   appendFileSync(join(state, 'runs', 'run-d', 'evidence.jsonl'), logOf(later))
+  // After a pass, the learner's page asks for this, so the projector need not wait for its next reading.
+  await ask('Dorothea', 'GET', `/api/seat/offers?lab=${LAB}`)
   const { shown } = await projected()
   expect(shown?.wrongWays).toMatchObject([{ runs: 2, corrected: 1 }])
   expect(shown?.times[0]?.seconds).toHaveLength(3)

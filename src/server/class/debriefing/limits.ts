@@ -2,6 +2,8 @@
 export const DEBRIEFING_LIMITS = {
   /** How often the server reads what is new in all archives, so that no run is lost when its archive expires. */
   readEveryMs: 5 * 60_000,
+  /** The projector asks more often than this, but opening the archives of 60 running labs each time would cost too much. */
+  projectorMs: 15_000,
   /** Longest line of evidence that is read. A verdict has a few hundred bytes. */
   lineBytes: 64 * 1024,
   /** How many tasks of a run are kept, and how many reason codes of each. No lab has as many. */

@@ -49,6 +49,8 @@ export interface Batch<Line> {
 }
 
 const NEWLINE = 10
+/** Heartbeats and reads are many of a log's lines. No schema here takes them, and a refusal by a schema is slow. */
+const NEVER = /"namespace":"kube-node-lease"|"name":"apiserver-|"op":"read"|"event":"start"/
 
 /**
  * Yields the lines that have one of these kinds and fit the schema. Other lines are not even parsed. A last line without
@@ -68,7 +70,9 @@ export async function* linesIn<Line>(
     const bytes = read.length - end > DEBRIEFING_LIMITS.lineBytes ? read.length : end
     rest = read.subarray(bytes)
     const texts = read.toString('utf8', 0, end).split('\n')
-    const lines = texts.flatMap((text) => (wanted.test(text) ? parsed(text, schema) : []))
+    const lines = texts.flatMap((text) =>
+      wanted.test(text) && !NEVER.test(text) ? parsed(text, schema) : [],
+    )
     yield { lines, bytes }
   }
 }

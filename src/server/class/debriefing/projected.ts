@@ -16,7 +16,7 @@ export async function classDebriefing(
   const { classes, course, runs, isWithheld, labsWith } = sources
   const learners = classes.learners(record.id)
   const people = learners.map(({ id }) => id)
-  await runs.catchUp(people, wanted)
+  await runs.catchUpIfDue(people, wanted)
   const started = runs.labsOf(people)
   // A lesson has predictions before its lab has runs.
   const present = course.flatMap(({ id, lab }) => (id === record.lesson && lab ? [lab] : []))

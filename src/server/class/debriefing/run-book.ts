@@ -6,6 +6,7 @@ import { LAB } from '../../input.ts'
 import type { Lab, LabOwners } from '../../people/lab-owners.ts'
 import type { Store } from '../../store/database.ts'
 import { type Digest, digestOf, NO_DIGEST } from './digest.ts'
+import { DEBRIEFING_LIMITS } from './limits.ts'
 
 export interface DigestedRun extends Lab {
   /** The run's owner. */
@@ -18,6 +19,8 @@ export interface DigestedRun extends Lab {
 export interface RunBook {
   /** Reads what is new in the archives of these people; with `lab`, only in runs that can be of this lab. */
   catchUp(people: readonly string[], lab?: string): Promise<void>
+  /** Like `catchUp`, but does nothing if it was called with the same people and lab a moment ago. */
+  catchUpIfDue(people: readonly string[], lab?: string): Promise<void>
   /** The runs that these people own, oldest first. */
   of(people: readonly string[], lab?: string): readonly DigestedRun[]
   /** The labs of these runs. The lab of the newest run comes first. */
@@ -53,6 +56,8 @@ export function createRunBook(
    * entry in `labOwners`.
    */
   const newest = new WeakMap<Lab, Digest>()
+  /** What `catchUpIfDue` has read a moment ago, or is reading. */
+  const recent = new Map<string, Promise<void>>()
   const reading = new Map<Lab, Promise<void>>()
   // The columns are named like the fields of `Row`, and STRICT tables guarantee their types.
   const rows = <Row>(query: string, ...values: readonly (string | null)[]) =>
@@ -94,6 +99,14 @@ export function createRunBook(
       const owned = people.flatMap((person) => labOwners.labsOf(person))
       const open = owned.filter((run) => !done.has(keyOf(run)))
       for await (const [run, archive] of findArchives(open)) await readOnce(run, archive)
+    },
+    catchUpIfDue(people, lab) {
+      const key = JSON.stringify([people, lab])
+      const forget = () =>
+        void setTimeout(() => recent.delete(key), DEBRIEFING_LIMITS.projectorMs).unref()
+      const current = recent.get(key) ?? this.catchUp(people, lab).finally(forget)
+      recent.set(key, current)
+      return current
     },
     of(people, lab) {
       type Row = Omit<DigestedRun, 'isOffered' | 'digest'> & { isOffered: number; digest: string }
