@@ -75,7 +75,10 @@ async function firstSteps({ query, signal }: GraderContext): Promise<Verdict> {
 
   const all = await query.get<ConfigMapList>('/api/v1/configmaps', signal)
   if (!all.ok) return unanswered(all)
-  const elsewhere = all.value.items.find(({ metadata }) => metadata.name === 'first-steps')
+  // The ConfigMap may have been created in default since the first request. The next check finds it there.
+  const elsewhere = all.value.items.find(
+    ({ metadata }) => metadata.name === 'first-steps' && metadata.namespace !== 'default',
+  )
   return elsewhere
     ? fail(
         'other-namespace',

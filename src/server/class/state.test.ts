@@ -30,7 +30,11 @@ function room(minutes = 10) {
   let nowMs = Date.parse(RUN.startedAt) + 60 * MINUTE_MS
   const activity = createActivity(() => nowMs)
   const members = new Map<string, Member>()
-  const book = { members: () => [...members.values()], rosterSize: () => null }
+  const book = {
+    members: () => [...members.values()],
+    rosterSize: () => null,
+    member: (id: string) => [...members.values()].find((each) => each.id === id),
+  }
   const known: Partial<ClassSources> = {
     book: book as unknown as ClassBook,
     activity,

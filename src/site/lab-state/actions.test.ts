@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import type { RunSummary } from '../../wire/lab.ts'
 import { endLab, readProgress, startLab } from './actions.ts'
 import { followEvents } from './events.ts'
@@ -56,6 +56,8 @@ test('the page says that a lab was ended elsewhere, but not if the reader ended 
 
 test('the page knows that a learner does not show a lab any more', async () => {
   const { gone } = await started({ ...RUN, state: 'ready' })
+  update({ isGuest: true })
+  onTestFinished(() => update({ isGuest: false }))
   gone('not-shown')
   expect(labState()).toMatchObject({ run: null, endedRun: { why: '', how: 'not-shown' } })
 })

@@ -245,7 +245,7 @@ test('the feedback of a submission reaches the files, without the notes for the 
     `tour,tour feedback\r\nann@example.org,Ann Hill,66.67,self-reported: ${feedback}\r\n`,
   )
   expect((await as('csv')).stdout).toContain(
-    `tour feedback,Results\r\nAnn Hill,ann@example.org,32,2,${feedback},self-reported\r\n`,
+    `tour feedback,Results,Total\r\nAnn Hill,ann@example.org,32,2,${feedback},self-reported,2\r\n`,
   )
   expect(JSON.parse((await as('json')).stdout)).toMatchObject({
     people: [{ results: [{ feedback }] }],

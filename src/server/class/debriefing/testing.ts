@@ -84,7 +84,9 @@ export interface GivenRun {
 /** Gives ended runs to learners. A server knows them from its next start on. */
 export function giveRuns(state: string, runs: readonly GivenRun[]): void {
   using database = new DatabaseSync(join(state, 'halab.sqlite'), { timeout: 10_000 })
-  const give = database.prepare('INSERT INTO lab_owners SELECT ?, ?, id FROM people WHERE name = ?')
+  const give = database.prepare(
+    'INSERT INTO lab_owners (run, started_at, person) SELECT ?, ?, id FROM people WHERE name = ?',
+  )
   for (const { learner, name, lab, lines, tasks } of runs) {
     writeArchive(state, { ...RUN, name, lab, state: 'ended' }, lines, tasks)
     give.run(name, RUN.startedAt, learner)
