@@ -70,37 +70,37 @@ test('homework is set, handed in, and comes back as feedback', async ({
   )
 })
 
-test('an exam shows no verdict until the instructor ends it @all-pages', async ({
-  page,
-  browser,
-  halab: _built,
-}) => {
-  await using stack = new AsyncDisposableStack()
-  const { ann, origin } = await openSchool(page, browser, stack)
-  await page.getByLabel('Title').fill('Final')
-  await page.getByLabel('Exam: limited time').check()
-  await page.getByRole('button', { name: 'Create the assignment' }).press('Enter')
-  await page.getByRole('button', { name: 'Give more time: Ann' }).press('Enter')
-  await page.getByLabel('More attempts at each lab').fill('1')
-  await page.getByRole('button', { name: 'Save' }).press('Enter')
-  await expect(page.getByRole('row', { name: /Ann/ })).toContainText('1 more attempt')
-  await expectAccessible(page)
+test(
+  'an exam shows no verdict until the instructor ends it',
+  { tag: '@all-pages' },
+  async ({ page, browser, halab: _built }) => {
+    await using stack = new AsyncDisposableStack()
+    const { ann, origin } = await openSchool(page, browser, stack)
+    await page.getByLabel('Title').fill('Final')
+    await page.getByLabel('Exam: limited time').check()
+    await page.getByRole('button', { name: 'Create the assignment' }).press('Enter')
+    await page.getByRole('button', { name: 'Give more time: Ann' }).press('Enter')
+    await page.getByLabel('More attempts at each lab').fill('1')
+    await page.getByRole('button', { name: 'Save' }).press('Enter')
+    await expect(page.getByRole('row', { name: /Ann/ })).toContainText('1 more attempt')
+    await expectAccessible(page)
 
-  await ann.goto(`${origin}/assignments/`)
-  await ann.getByRole('button', { name: 'Start the exam' }).press('Enter')
-  await ann.getByRole('button', { name: 'Start now' }).press('Enter')
-  await expect(ann.locator('.hand-in')).toContainText(/Exam: 4\d min left/)
-  await expect(await answer(ann, 'cp-2')).toContainText('Your answer "cp-2" is saved.')
-  await expect(
-    ann.getByRole('button', { name: /^(Check|Hint|Reset|End lab|Show the solution)/ }),
-  ).toHaveCount(0)
-  await expectAccessible(ann)
-  await ann.getByRole('button', { name: 'Hand in' }).press('Enter')
-  await ann.getByRole('button', { name: 'Hand in now' }).press('Enter')
-  await expect(ann.locator('.assignment')).toContainText('You get your verdicts here')
-  await expect(ann.locator('.feedback')).toHaveCount(0)
+    await ann.goto(`${origin}/assignments/`)
+    await ann.getByRole('button', { name: 'Start the exam' }).press('Enter')
+    await ann.getByRole('button', { name: 'Start now' }).press('Enter')
+    await expect(ann.locator('.hand-in')).toContainText(/Exam: 4\d min left/)
+    await expect(await answer(ann, 'cp-2')).toContainText('Your answer "cp-2" is saved.')
+    await expect(
+      ann.getByRole('button', { name: /^(Check|Hint|Reset|End lab|Show the solution)/ }),
+    ).toHaveCount(0)
+    await expectAccessible(ann)
+    await ann.getByRole('button', { name: 'Hand in' }).press('Enter')
+    await ann.getByRole('button', { name: 'Hand in now' }).press('Enter')
+    await expect(ann.locator('.assignment')).toContainText('You get your verdicts here')
+    await expect(ann.locator('.feedback')).toHaveCount(0)
 
-  await ask(page, 'POST', '/class/assignments/1/change', { dueAt: new Date().toISOString() })
-  await ann.reload()
-  await expect(ann.locator('.assignment')).toContainText('1 of 3 points.')
-})
+    await ask(page, 'POST', '/class/assignments/1/change', { dueAt: new Date().toISOString() })
+    await ann.reload()
+    await expect(ann.locator('.assignment')).toContainText('1 of 3 points.')
+  },
+)

@@ -149,14 +149,7 @@ const PANELS: Record<
   (state: LabState) => HTMLElement[]
 > = {
   waiting: () => [],
-  absent: () => [
-    notice(
-      'This copy of the course has no halab server',
-      'To use the labs, start halab on your machine with',
-      'halab serve',
-      'or, in a checkout, with “npm start”, and open the link that it prints.',
-    ),
-  ],
+  absent: () => [rare((panels) => panels.noServer(), 'notice')],
   'no-session': () => [rare((panels) => panels.noSession(), 'notice')],
   start: (state) => [startPanel(state)],
   installing: () => {
@@ -177,17 +170,6 @@ function rare(
   const box = el('div', { class: className })
   void import('./rare-panels.ts').then((panels) => box.append(...words(panels)))
   return box
-}
-
-function notice(title: string, before: string, command: string, after: string): HTMLElement {
-  return el(
-    'div',
-    { class: 'notice' },
-    el('h2', {}, title),
-    el('p', {}, before),
-    el('pre', { class: 'notice-command' }, command),
-    el('p', {}, after),
-  )
 }
 
 function startPanel(state: LabState): HTMLElement {

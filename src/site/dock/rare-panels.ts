@@ -1,9 +1,16 @@
-/** The words of the dock for a missing session, a lab with a mistake, and other running labs. Loaded on demand. */
+/** The words of the dock for a missing server or session, a lab with a mistake, and other running labs. Loaded on demand. */
 import type { LabListing } from '../../wire/server-api.ts'
 import { coded, el } from '../elements/dom.ts'
 import { labState } from '../lab-state/store.ts'
 
 export { otherRun } from './other-run.ts'
+
+export const noServer = (): readonly HTMLElement[] => [
+  el('h2', {}, 'This copy of the course has no halab server'),
+  el('p', {}, 'To use the labs, start halab on your machine with'),
+  el('pre', { class: 'notice-command' }, 'halab serve'),
+  el('p', {}, 'or, in a checkout, with “npm start”, and open the link that it prints.'),
+]
 
 export function noSession(): readonly HTMLElement[] {
   const join = el('a', { href: '/join/' }, 'join the class')

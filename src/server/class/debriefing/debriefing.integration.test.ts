@@ -176,9 +176,13 @@ test('a withheld lab shows nothing, and a shared run counts once', async () => {
 
   isExam = false
   const shared = { run: 'run-a', startedAt: RUN.startedAt, isOffered: true }
-  expect(await offerRun(debriefing, benedikt, shared)).toMatchObject([shared])
-  const [first, second] = (await taskTable(debriefing, classId, LAB)).labs[0]?.learners ?? []
-  expect(second?.tasks).toEqual(first?.tasks)
+  expect(await offerRun(debriefing, benedikt, shared)).toMatchObject([
+    shared,
+    { run: 'run-b', isOffered: false },
+  ])
+  const [, second] = (await taskTable(debriefing, classId, LAB)).labs[0]?.learners ?? []
+  // These attempts and this hint are from Annika's run.
+  expect(second?.tasks).toContainEqual(expect.objectContaining({ attempts: 2, hints: 1 }))
   expect((await classDebriefing(debriefing, record, LAB)).shown?.runs).toBe(4)
 })
 
