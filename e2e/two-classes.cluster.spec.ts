@@ -53,7 +53,9 @@ async function instructorOf({ id }: ClassState): Promise<Page> {
 async function resultsIn(halab: Halab, title: string) {
   const file = JSON.parse(await halab.cli('class', 'export', '--class', title)) as ClassFile
   return {
-    people: file.people.map(({ name, progress, checked }) => [name, progress.labs, checked]),
+    people: file.people
+      .toSorted((a, b) => a.name.localeCompare(b.name))
+      .map(({ name, progress, checked }) => [name, progress.labs, checked]),
     assignments: file.assignments,
     tasks: await halab.cli('class', 'tasks', '--json', '--class', title),
   }
@@ -87,7 +89,8 @@ test('a team measures a failover in one lab, and both members pass', async () =>
   expect(await terminalText(benedikt)).not.toContain('rollout')
   await endLeader(benedikt, 'kube-scheduler', 'Kill')
   for (const member of [annika, benedikt]) await expectPassed(member, 'kill-scheduler')
-  await expect(annika.locator('lab-timeline')).toContainText('Benedikt')
+  const fault = `/runs/${await runOf(annika)}/evidence?kind=fault`
+  expect(await ask(annika, 'GET', fault)).toMatchObject({ fault: 'kill', seat: 2 })
 })
 
 test('an exam in the other class gives no hint and no verdict, by any route or command', async () => {
