@@ -63,6 +63,14 @@ test('a learner of an ended class joins the next with its link, and can go back'
   await expect(learner.getByRole('heading', { name: 'You are Sam, seat 1' })).toBeVisible()
   await learner.getByRole('link', { name: /^Go to / }).click()
   await expect(who).toHaveText('Sam Autumn workshop')
+
+  // The next user of this phone is asked, and gets neither of Sam's seats.
+  await learner.goto(next.joinUrl)
+  await learner.getByLabel('I am not Sam').check()
+  await expectAccessible(learner)
+  await joinAs(learner, 'Kim')
+  await expect(learner.getByRole('heading', { name: 'You are Kim, seat 3' })).toBeVisible()
+  expect(await ask(learner, 'GET', '/join')).toMatchObject({ seats: [{ name: 'Kim' }] })
   for (const { id } of [first, next]) await ask(page, 'POST', `/class/forget?class=${id}`)
 })
 

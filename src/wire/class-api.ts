@@ -81,6 +81,8 @@ export interface JoinRequest {
   readonly identifier?: string
   /** Set by `halab join`: the learner's labs run on their own machine. */
   readonly machine?: 'own'
+  /** The seats that this browser has are those of somebody else, so the browser is logged out of them. */
+  readonly isOtherPerson?: true
 }
 
 export interface Joined {

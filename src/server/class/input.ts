@@ -24,6 +24,7 @@ export const JOIN = z.strictObject({
   name: name.optional(),
   identifier: z.string().max(CLASS_LIMITS.identifierChars).optional(),
   machine: z.literal('own').optional(),
+  isOtherPerson: z.literal(true).optional(),
 })
 export const NAME = z.strictObject({ name })
 export const NOTE = z.strictObject({ note: z.string().max(CLASS_LIMITS.noteChars).default('') })

@@ -49,10 +49,16 @@ export function keepSeats(
   seats: readonly BrowserSeat[],
 ): readonly string[] {
   if (seats.length === 0 && keptIn(cookie, request) === undefined) return []
+  if (seats.length === 0) return [noKeptSeats(cookie)]
   const secrets = seats.slice(0, CLASS_LIMITS.keptSeats).map(({ secret }) => secret)
-  const header = seats.length === 0 ? cookie.clear() : cookie.set(secrets.join('.'))
-  return [nameOf(cookie) + header.slice(cookie.name.length)]
+  return [renamed(cookie, cookie.set(secrets.join('.')))]
 }
+
+/** The Set-Cookie header with which a browser loses the seats that it has kept. */
+export const noKeptSeats = (cookie: SessionCookie): string => renamed(cookie, cookie.clear())
+
+const renamed = (cookie: SessionCookie, header: string): string =>
+  nameOf(cookie) + header.slice(cookie.name.length)
 
 /** Ends the sessions of the other seats, because the next user of the browser must not get them. Returns Set-Cookie headers. */
 export function dropSeats(sources: Sources, request: Visit): readonly string[] {

@@ -89,7 +89,12 @@ export function joinRoutes(app: FastifyInstance, context: ServerContext): void {
   app.post('/api/join', ALLOW.everyone, (request, reply) => {
     countTry(request)
     refuseStaff(request)
-    const { member, returnCode } = joining.join(check(JOIN, request.body))
+    const wanted = check(JOIN, request.body)
+    const { member, returnCode } = joining.join(wanted)
+    for (const { session } of wanted.isOtherPerson ? seatsOf(context, request) : []) {
+      sessions.end(session)
+      sockets.endSession(session.id)
+    }
     return admit(request, reply.code(201), member, returnCode)
   })
 

@@ -11,6 +11,7 @@ import { pageHtml, pagePolicy, type Page } from '../lti/page-frame.ts'
 import * as pages from '../lti/pages.ts'
 import { quote } from '../lti/requests.ts'
 import { ALLOW } from '../people/access.ts'
+import { noKeptSeats } from '../people/kept-seats.ts'
 import { createRateLimit } from '../rate-limit.ts'
 import { refusal } from '../replies.ts'
 
@@ -79,7 +80,9 @@ function addRoutes(scope: FastifyInstance, { lti, sessions, cookie, feeds }: Ser
     if (launched.kind === 'pick') return show(reply, pages.pickPage(launched.offer))
     const { secret } = sessions.logIn(request, launched.member.id)
     feeds.push()
-    return show(reply.header('set-cookie', cookie.set(secret)), pages.onwardPage(launched.path))
+    // The person may be another one than the earlier user of this browser.
+    reply.header('set-cookie', [cookie.set(secret), noKeptSeats(cookie)])
+    return show(reply, pages.onwardPage(launched.path))
   })
 
   scope.post('/lti/pick', FROM_PLATFORM, async (request, reply) => {

@@ -75,7 +75,8 @@ class JoinClass extends HTMLElement {
     const { seats = [] } = this.#info
     const learners = seats.filter(({ role }) => role === 'learner')
     const held = learners.find(({ classId }) => classId === preview.id)
-    if (held) return this.#switch(held)
+    // Another seat may be that of an earlier user of this computer. The page offers it, and does not open it.
+    if (held?.isCurrent) return this.#switch(held)
     if (preview.isLocked) return this.#show(noEntry(preview.title))
     const earlier = learners.find(({ isCurrent }) => isCurrent)
     this.#show(

@@ -68,11 +68,14 @@ export function joinForm(
       maxlength: String(CLASS_INPUT.nameChars),
     },
   )
+  const isOther = el('input', { type: 'checkbox' })
   const form = el(
     'form',
     { class: 'join-box' },
     el('h2', {}, title ? `Join “${title}”` : 'Join the class'),
     earlier && el('p', {}, `You are ${seatWords(earlier)}. You keep that seat and its results.`),
+    earlier &&
+      el('label', { class: 'join-other' }, isOther, `I am not ${earlier.name}: log that seat out`),
     ...(who ?? []),
     ...name,
     el('p', { class: 'join-fine' }, privacyWords(preview)),
@@ -82,6 +85,7 @@ export function joinForm(
     submit({
       ...(value('name') && { name: value('name') }),
       ...(asks === 'identifier' && { identifier: value('identifier') }),
+      ...(isOther.checked && { isOtherPerson: true }),
     }),
   )
   return form
