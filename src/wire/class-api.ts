@@ -257,6 +257,8 @@ export interface ClassState extends ClassTime {
   readonly rosterSize: number | null
   /** Set while the lab of the class's lesson is under an exam. */
   readonly isExamLesson?: true
+  /** The last deadline of the assignments. Absent if all have passed. */
+  readonly lastDeadline?: string | undefined
 }
 
 /** A class whose data has not been deleted yet. */

@@ -9,6 +9,7 @@ import { newCode } from './codes.ts'
 import type { Consents } from './consents.ts'
 import { endAfter } from './days/end.ts'
 import { dayOfMember, ownEvening } from './days/index.ts'
+import type { Calendar } from './homework/calendar.ts'
 import { CLASS_LIMITS } from './limits.ts'
 import type { ClassRecord, Member } from './records.ts'
 import { endOf } from './state.ts'
@@ -39,7 +40,12 @@ export interface Classroom {
   stopWatching(member: Member, by: Person): void
 }
 
-export function createClassroom(book: ClassBook, consents: Consents, now: () => Date): Classroom {
+export function createClassroom(
+  book: ClassBook,
+  consents: Consents,
+  now: () => Date,
+  lastDeadline: Calendar['lastDeadline'],
+): Classroom {
   const at = () => now().toISOString()
   const log = (classId: string, by: Person, what: string, about: string | null = null) =>
     book.log(classId, { at: at(), actor: signature(by), what, about })
@@ -76,7 +82,9 @@ export function createClassroom(book: ClassBook, consents: Consents, now: () => 
       const follows =
         !record.isLms && record.forgetAt === daysAfter(record.endsAt ?? record.openedAt)
       const endsAt = endAfter(record, change, now().getTime())
-      const forgetAt = follows && endsAt ? daysAfter(endsAt) : record.forgetAt
+      // An earlier end must not have the class deleted before its assignments are graded.
+      const needed = [endsAt ?? '', lastDeadline(record.id) ?? ''].sort().at(-1)
+      const forgetAt = follows && endsAt && needed ? daysAfter(needed) : record.forgetAt
       // More time opens a closed class again.
       const isReopened = fields.endsAt !== undefined && record.closedAt !== null
       // A pause is for everybody, also for those who had got more time for today.

@@ -21,7 +21,7 @@ import { createFeeds } from './feeds.ts'
 import { createForgetting } from './forget.ts'
 import { createLabTexts } from './hints.ts'
 import { createHomeworkBook } from './homework/book.ts'
-import { examLabsIn } from './homework/exam-labs.ts'
+import { createCalendar } from './homework/calendar.ts'
 import { createJoining } from './joining.ts'
 import { createClassLabs } from './labs/index.ts'
 import { createOwnMachines } from './own-machines.ts'
@@ -58,14 +58,15 @@ export function createClassParts(options: ClassOptions): ClassParts {
   const consents = createConsents()
   const activity = createActivity()
   const homework = createHomeworkBook(store, classes)
-  const isExamLab = examLabsIn(homework, options.homeworkClock)
-  const sharing = createSharing(classes, labOwners, isExamLab)
+  const calendar = createCalendar(homework, options.homeworkClock)
+  const sharing = createSharing(classes, labOwners, calendar.isExamLab)
   const teams = createTeams({ ...options, classes, sharing })
   const classLabs = createClassLabs({
     ...options,
     classes,
     sharing,
     activity,
+    hasExam: calendar.hasExam,
     cores: coresHere(),
     isHere: (person) => sockets.openOf(person) > 0,
     passedOf(person) {
@@ -84,7 +85,7 @@ export function createClassParts(options: ClassOptions): ClassParts {
     consents,
     course,
     homework,
-    isExamLab,
+    calendar,
     joinPage: `${origin}/join/`,
     fingerprint: options.fingerprint,
     progressOf: (person) => progressOf(person).read(),
@@ -120,7 +121,7 @@ export function createClassParts(options: ClassOptions): ClassParts {
     classSources,
     classLabs,
     feeds,
-    classroom: createClassroom(classes, consents, now),
+    classroom: createClassroom(classes, consents, now, calendar.lastDeadline),
     joining: createJoining(classes, now),
     forgetting: createForgetting({
       classes,
@@ -139,7 +140,7 @@ export function createClassParts(options: ClassOptions): ClassParts {
       ...options,
       classes,
       sharing,
-      isWithheld: isExamLab,
+      isWithheld: calendar.isExamLab,
     }),
     ownMachines: createOwnMachines(classes),
     teams,

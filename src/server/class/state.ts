@@ -26,7 +26,7 @@ import { commonReasons } from './common-reasons.ts'
 import type { Consents } from './consents.ts'
 import { currentTask } from './current-task.ts'
 import { dayOf, dayOfMember } from './days/index.ts'
-import type { IsExamLab } from './homework/exam-labs.ts'
+import type { Calendar } from './homework/calendar.ts'
 import type { LabTexts } from './hints.ts'
 import type { HomeworkBook } from './homework/book.ts'
 import { reportedRun } from './own-machines.ts'
@@ -38,7 +38,7 @@ export interface ClassSources extends LabTexts {
   readonly activity: Activity
   readonly consents: Consents
   readonly homework: HomeworkBook
-  readonly isExamLab: IsExamLab
+  readonly calendar: Calendar
   readonly course: readonly CourseLesson[]
   /** Address of the page to join, without the code. */
   readonly joinPage: string
@@ -95,7 +95,8 @@ export function classState(sources: ClassSources, record: ClassRecord, viewer: P
       .map(({ role, name, seat }) => ({ role, name, seat })),
     labs: labsOf(record.id),
     rosterSize: book.rosterSize(record.id),
-    ...(lessonLab && sources.isExamLab(id, lessonLab) && { isExamLesson: true }),
+    lastDeadline: sources.calendar.lastDeadline(id),
+    ...(lessonLab && sources.calendar.isExamLab(id, lessonLab) && { isExamLesson: true }),
   }
 }
 
@@ -103,6 +104,7 @@ export function seatState(sources: ClassSources, record: ClassRecord, member: Me
   const { book, consents, now } = sources
   const { title, lesson, message } = record
   const endsAt = endOf(record, member)
+  const day = dayOfMember(record, member, now())
   const waiting = book
     .members(record.id)
     .flatMap(({ flag }) => (flag ? [flag.at] : []))
@@ -113,7 +115,7 @@ export function seatState(sources: ClassSources, record: ClassRecord, member: Me
     endsAt,
     // For a learner who has more time than the others, the class is still open.
     closedAt: isOver(endsAt, now()) ? record.closedAt : null,
-    ...dayOfMember(record, member, now()),
+    ...(day.continuesAt && sources.calendar.hasExam(record.id) ? {} : day),
     labPlace: sources.labPlaceOf?.(member.id),
     seat: member.seat ?? 0,
     name: member.name,

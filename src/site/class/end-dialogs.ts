@@ -5,7 +5,7 @@ import type { Desk } from './desk.ts'
 import { openDialog } from './dialog.ts'
 
 export function openCloseDialog(desk: Desk) {
-  const { title, forgetAt } = desk.state()
+  const { title, forgetAt, lastDeadline } = desk.state()
   openDialog({
     title: `Close “${title}”?`,
     content: [
@@ -14,6 +14,16 @@ export function openCloseDialog(desk: Desk) {
         {},
         el('li', {}, 'All running labs are paused.'),
         el('li', {}, 'New learners cannot join any more.'),
+        lastDeadline &&
+          el(
+            'li',
+            {},
+            el(
+              'strong',
+              {},
+              `Assignments are open until ${day(lastDeadline)}. In a closed class, nobody can work on them.`,
+            ),
+          ),
         el('li', {}, `Nothing is deleted${forgetAt === null ? '' : ` before ${day(forgetAt)}`}.`),
         el(
           'li',

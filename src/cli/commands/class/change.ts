@@ -106,9 +106,9 @@ export function closeClass(id: ClassId, io: Io): Promise<number> {
     id,
     io,
     (client) => client.post('/close'),
-    ({ title, forgetAt, code }) =>
+    ({ title, forgetAt, code, lastDeadline }) =>
       `The class “${oneLine(title)}” is closed, and its labs are paused. Nothing is deleted${forgetAt === null ? '' : ` before ${day(forgetAt)}`}.
-\`halab class extend MINUTES --class ${code}\` opens it again.`,
+${lastDeadline ? `Assignments are open until ${day(lastDeadline)}, but nobody can work on them now.\n` : ''}\`halab class extend MINUTES --class ${code}\` opens it again.`,
   )
 }
 

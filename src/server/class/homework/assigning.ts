@@ -66,12 +66,12 @@ export function createAssigning(sources: Sources): Assigning {
   function lastUntil(classId: string, endMs: number, { late }: Assignment, by: Person): void {
     const record = classes.find(classId)
     if (!record) throw new HalabError('unknown-class', 'This class does not exist any more')
-    if (endMs <= now()) return
+    const lateMs = late.rule === 'refuse' ? 0 : HOMEWORK_LIMITS.lateDays * DAY_MS
+    if (endMs + lateMs <= now()) return
     const { endsAt, closedAt, isLms } = record
     // Without an end, only the class of a learning platform stays open for more than a day.
-    const lasts = endsAt === null ? isLms === true : Date.parse(endsAt) >= endMs
+    const lasts = endsAt === null ? isLms === true : Date.parse(endsAt) >= endMs + lateMs
     if (lasts && closedAt === null) return
-    const lateMs = late.rule === 'refuse' ? 0 : HOMEWORK_LIMITS.lateDays * DAY_MS
     const leastMs = endsAt === null ? now() + DAY_MS : Date.parse(endsAt)
     const end = iso(Math.max(endMs + lateMs, leastMs))
     classroom.change(record, { endsAt: end }, by)
@@ -92,7 +92,7 @@ export function createAssigning(sources: Sources): Assigning {
     const all = book.of(classId)
     requireSound(assignment, all)
     const before = all.find((each) => each.assignment.id === assignment.id)?.assignment
-    if (before?.dueAt !== assignment.dueAt)
+    if (before?.dueAt !== assignment.dueAt || before.late.rule !== assignment.late.rule)
       lastUntil(classId, Date.parse(assignment.dueAt), assignment, by)
     book.save(classId, assignment)
   }

@@ -8,7 +8,7 @@ import { expect, onTestFinished, test, vi } from 'vitest'
 import { gradedLabs } from '../../../lab/agent/testing/graded-labs.ts'
 import { checkoutDir } from '../../../lib/paths.ts'
 import { retry } from '../../../lib/polling.ts'
-import type { ClassFile } from '../../../wire/class-api.ts'
+import type { ClassFile, ClassState } from '../../../wire/class-api.ts'
 import type { GradebookFile } from '../../../wire/gradebook.ts'
 import type { FollowedAssignment, SeatAssignments } from '../../../wire/homework-api.ts'
 import type { RunSummary } from '../../../wire/lab.ts'
@@ -150,6 +150,9 @@ test('homework is handed in from the lab, counts with the late rule, and moves w
   clock.aheadMs = 4.5 * DAY_MS
   expect(await handIn(ben)).toBe('too-late')
   await owner.post('/class/assignments/1/change', { late: { rule: 'deduct', percent: 10 } })
+  expect(await owner.get('/class')).toMatchObject({
+    endsAt: iso(Date.parse(wanted.dueAt) + 7 * DAY_MS),
+  })
   expect(await handIn(ben)).toBe('accepted')
   expect((await ben.standing())?.grade?.summary).toBe(
     '1.6 of 3 points. Handed in 2 days late, so 20% of 2 points was deducted.',
@@ -246,6 +249,20 @@ test('an exam gives nothing away, is handed in after a restart, and ends for eve
   ])
   expect(await spoilers()).toEqual(OPEN)
   await expect.poll(() => ann.get('/progress'), PATIENT).toMatchObject({ labs: [{ score: 2 }] })
+})
+
+test('an exam runs during a pause, stays closed if it is postponed, and outlasts an earlier end', async () => {
+  const { owner, ann } = await startClass()
+  const dueAt = inMinutes(30 * 24 * 60)
+  await owner.post('/class/assignments', { ...EXAM, dueAt })
+  await owner.post('/class/change', { pausedUntil: inMinutes(60) })
+  await ann.post('/seat/assignments/1/start', TOUR)
+  await ann.post('/seat/assignments/1/hand-in', TOUR)
+  await owner.post('/class/assignments/1/change', { opensAt: inMinutes(120) })
+  expect(await codeOf(ann.post('/labs/tour/solution'))).toBe('in-exam')
+  const state = await owner.post<ClassState>('/class/change', { endsAt: inMinutes(90) })
+  expect(Date.parse(state.forgetAt ?? '')).toBe(Date.parse(dueAt) + 14 * DAY_MS)
+  expect(state.lastDeadline).toBe(dueAt)
 })
 
 test('a team hands in homework together, but each member takes an exam alone', async () => {

@@ -61,7 +61,8 @@ export function isExamOn(ledger: Ledger, nowMs: number): boolean {
   const { assignment, extensions, work } = ledger
   if (!assignment.exam) return false
   const hasTime = [{}, ...extensions].some((each) => extendedMs(assignment.dueAt, each) > nowMs)
-  return work.some(isRunning) || (isOpen(ledger, nowMs) && hasTime)
+  // An exam that is postponed after some have taken it stays closed.
+  return work.some(isRunning) || ((isOpen(ledger, nowMs) || work.length > 0) && hasTime)
 }
 
 const rounded = (points: number): number => Number(points.toFixed(2))

@@ -29,6 +29,8 @@ export interface Ends {
 interface EndsOptions {
   readonly classes: ClassBook
   readonly runs: Runs
+  /** During an exam, the labs of a class run in spite of a night or a pause. */
+  readonly hasExam?: (classId: string) => boolean
   /** Reserves CPU for paused labs, and returns those for which there is some. */
   readonly mayResume: (paused: readonly LearnerLab[]) => readonly LearnerLab[]
   /** The lab that has to make room for another class. */
@@ -43,7 +45,8 @@ export function createEnds(options: EndsOptions): Ends {
   const { classes, runs, mayResume, givingWay, isHere, now, warn } = options
   const continuesAt = (member: Member) => {
     const record = classes.find(member.classId)
-    return record && dayOfMember(record, member, now()).continuesAt
+    const at = record && dayOfMember(record, member, now()).continuesAt
+    return at && options.hasExam?.(member.classId) ? undefined : at
   }
   const hasTime = (member: Member) => {
     const record = classes.find(member.classId)

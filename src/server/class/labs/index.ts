@@ -76,6 +76,8 @@ export interface ClassLabsOptions {
   readonly activity: Activity
   readonly labOwners: LabOwners
   readonly sharing: Sharing
+  /** Whether an exam of this class is open. Default: never. */
+  readonly hasExam?: (classId: string) => boolean
   readonly runs: Runs
   readonly store: Store
   readonly course: readonly CourseLesson[]

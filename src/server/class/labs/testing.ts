@@ -60,7 +60,12 @@ function serve(folder: string, fake: ReturnType<typeof fakeRuns>, cores: number)
     await labs[Symbol.asyncDispose]()
     store[Symbol.dispose]()
   }
-  const classroom = createClassroom(classes, createConsents(), () => new Date())
+  const classroom = createClassroom(
+    classes,
+    createConsents(),
+    () => new Date(),
+    () => undefined,
+  )
   const joining = createJoining(classes, () => new Date())
   return { classes, classroom, joining, labs, labOwners, sharing, teams, activity, machine, close }
 }

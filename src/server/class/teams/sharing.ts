@@ -6,7 +6,7 @@ import type { RunSummary } from '../../../wire/lab.ts'
 import type { TeamSummary } from '../../../wire/teams-api.ts'
 import type { Lab, LabOwners } from '../../people/lab-owners.ts'
 import type { ClassBook } from '../book.ts'
-import type { IsExamLab } from '../homework/exam-labs.ts'
+import type { IsExamLab } from '../homework/calendar.ts'
 import type { Member } from '../records.ts'
 
 export interface Team {

@@ -96,8 +96,17 @@ export async function extendAssignment(id: number, words: ExtensionWords, io: Io
     const { name = '', extension = {} } = learners.find((each) => each.seat === seat) ?? {}
     return `${oneLine(name)} (seat ${seat}): ${extensionWords(extension) || 'the same time as the others'}`
   }
-  const request = { seat, dueAt, minutes, attempts }
-  return send(await connectClass(words.class), [`/${id}/extend`, request], said, io)
+  const client = await connectClass(words.class)
+  const { learners } = await client.get<FollowedAssignment>(`/assignments/${id}`)
+  const isRemoved = (dueAt ?? minutes ?? attempts) === undefined
+  const had = isRemoved ? undefined : learners.find((each) => each.seat === seat)?.extension
+  const request = {
+    seat,
+    dueAt: dueAt ?? had?.dueAt,
+    minutes: minutes ?? had?.minutes,
+    attempts: attempts ?? had?.attempts,
+  }
+  return send(client, [`/${id}/extend`, request], said, io)
 }
 
 export async function listAssignments(words: ForClass, io: Io): Promise<number> {

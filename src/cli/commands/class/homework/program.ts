@@ -91,7 +91,7 @@ export function addAssignmentCommands(
     .action(async (id: number, words: AssignmentWords) => {
       end(await (await load()).changeAssignment(id, words, io))
     })
-  addForOne('extend', 'give one learner more time; this replaces what the learner had before')
+  addForOne('extend', 'give one learner more time; with only --seat, take it back')
     .requiredOption('--seat <n>', 'the learner’s seat', positiveNumber)
     .option('--due <time>', 'the learner’s own deadline', time)
     .option('--minutes <n>', 'more minutes for each attempt at an exam', positiveNumber)

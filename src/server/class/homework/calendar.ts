@@ -1,0 +1,40 @@
+/** What the other parts of a class need to know about its assignments. */
+import type { Ledger } from '../../../wire/homework-api.ts'
+import type { HomeworkBook } from './book.ts'
+import { assignedLabs } from './results.ts'
+import { extendedMs, isExamOn, iso } from './rules.ts'
+
+/** Whether this lab is under an exam in this class: from the time to open until the last learner's deadline. */
+export type IsExamLab = (classId: string, lab: string) => boolean
+
+export interface Calendar {
+  /** Teams do not share such a lab, and the debriefing does not show it. */
+  readonly isExamLab: IsExamLab
+  /** During an exam, labs run in spite of a night or a pause. */
+  readonly hasExam: (classId: string) => boolean
+  /** The last deadline of any learner; undefined if all have passed. */
+  readonly lastDeadline: (classId: string) => string | undefined
+}
+
+export function createCalendar(book: HomeworkBook, now: () => number): Calendar {
+  const ledgersOf = (classId: string): readonly Ledger[] => {
+    try {
+      return book.of(classId)
+    } catch {
+      // The class page and the labs must work without the database. Requests for the assignments report the error.
+      return []
+    }
+  }
+  const examsOf = (classId: string) => ledgersOf(classId).filter((each) => isExamOn(each, now()))
+  return {
+    isExamLab: (classId, lab) => assignedLabs(examsOf(classId)).includes(lab),
+    hasExam: (classId) => examsOf(classId).length > 0,
+    lastDeadline(classId) {
+      const all = ledgersOf(classId).flatMap(({ assignment, extensions }) =>
+        [{}, ...extensions].map((each) => extendedMs(assignment.dueAt, each)),
+      )
+      const lastMs = Math.max(0, ...all)
+      return lastMs > now() ? iso(lastMs) : undefined
+    },
+  }
+}
