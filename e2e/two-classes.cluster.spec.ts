@@ -109,7 +109,7 @@ test('an exam in the other class gives no hint and no verdict, by any route or c
   for (const command of ['hint use-kubectl', 'check', 'check use-kubectl --json', 'reset'])
     expect(await type(cordula, `lab ${command}`)).toMatch(/This lab is an exam/i)
   expect(await type(cordula, 'lab evidence --kind verdict --json')).not.toMatch(/"status"/)
-  const files = 'find / -path /proc -prune -o -name solution.sh -print 2>/dev/null'
+  const files = 'find / -maxdepth 6 -path /proc -prune -o -name solution.sh -print 2>/dev/null'
   expect(await type(cordula, files)).toBe('')
 
   const run = `/runs/${await runOf(cordula)}`

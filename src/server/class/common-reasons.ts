@@ -8,18 +8,20 @@ export function commonReasons(
   seats: readonly SeatTile[],
   hintFor: LabTexts['hintFor'],
 ): readonly CommonReason[] {
-  const held = seats.flatMap(({ seat, lab, tasks, current, standing, selfReported }) => {
+  const held = seats.flatMap(({ seat, lab, run, tasks, current, standing, selfReported }) => {
     const code = tasks.find(({ id }) => id === current?.id)?.code
     if (!lab || !current || !code || standing === 'away' || standing === 'done') return []
     // In a new lab, all tasks fail. That holds nobody up.
     if (!current.isTried && standing !== 'stuck' && standing !== 'hand') return []
-    return [{ seat, lab, code, current, selfReported }]
+    return [{ seat, lab, run, code, current, selfReported }]
   })
   const groups = Map.groupBy(held, ({ lab, current, code }) => `${lab}/${current.id}/${code}`)
   return [...groups.values()]
     .flatMap((group): CommonReason[] => {
       const [first] = group
-      if (!first || group.length < CLASS_LIMITS.commonFrom) return []
+      // The members of a team share one lab, and so one mistake.
+      const labs = new Set(group.map(({ run, seat }) => run ?? seat))
+      if (!first || labs.size < CLASS_LIMITS.commonFrom) return []
       const { lab, code, current } = first
       const { id: task, number, title, labTitle } = current
       // One learner's own machine must not choose the sentence that stands for the others, too.

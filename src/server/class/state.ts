@@ -62,7 +62,15 @@ export function classState(sources: ClassSources, record: ClassRecord, viewer: P
   const { book, joinPage, labsOf } = sources
   const members = book.members(record.id)
   const learners = members.filter(({ role }) => role === 'learner')
-  const sight = { record, viewer, progressOf: sources.progressIn(record.id) }
+  // Many tiles are on the same task, and collecting its times means looking at every learner.
+  const times = new Map<string, readonly number[]>()
+  const ids = new Set(learners.map(({ id }) => id))
+  const timesMs = (lab: string, task: string) => {
+    const key = `${lab}/${task}`
+    times.set(key, times.get(key) ?? sources.activity.timesMs(lab, task, (id) => ids.has(id)))
+    return times.get(key)!
+  }
+  const sight = { record, viewer, timesMs, progressOf: sources.progressIn(record.id) }
   const seats = learners.map((member) => tileOf(sources, sight, member)).sort(byNeed)
   const { id, title, openedAt, endsAt, closedAt, forgetAt, seatLimit, isLocked } = record
   const { lesson, lessons, message } = record
@@ -134,11 +142,13 @@ interface Sight {
   readonly record: ClassRecord
   readonly viewer: Person
   readonly progressOf: FindProgress
+  /** How long the learners of the class took for a task. */
+  readonly timesMs: (lab: string, task: string) => readonly number[]
 }
 
 function tileOf(
   { book, activity, consents, course, socketsOf, outlineOf, now }: ClassSources,
-  { record, viewer, progressOf }: Sight,
+  { record, viewer, progressOf, timesMs }: Sight,
   member: Member,
 ): SeatTile {
   const doing = activity.of(member.id)
@@ -175,11 +185,7 @@ function tileOf(
             isTried: current.isTried,
             spentMs: now() - Math.max(progressAtMs, readyAtMs),
             tries: Math.max(0, ...doing.tries.values()),
-            othersMs: activity.timesMs(
-              lab,
-              current.id,
-              (id) => book.member(id)?.classId === record.id,
-            ),
+            othersMs: timesMs(lab, current.id),
             plannedMs: outline ? (outline.minutes * 60_000) / outline.tasks.length : 0,
           }
         : null,

@@ -82,7 +82,7 @@ export function seatTile(desk: Desk, { seat }: SeatTile): Row<SeatTile> {
       setText(listed, tile.rosterName ? `Roster: ${tile.rosterName}` : '')
       setText(note, flagWords(desk.person, tile))
       const current = tile.standing === 'done' ? undefined : tile.current
-      setText(lab, current?.labTitle ?? '')
+      setText(lab, current && current.labTitle !== lesson.textContent ? current.labTitle : '')
       setText(task, current ? taskTitle(current) : '')
       setWords(why, whyWords(tile))
       // In a large class, these texts are cut.

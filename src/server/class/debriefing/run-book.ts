@@ -29,12 +29,14 @@ export interface RunBook {
 }
 
 const OF_PEOPLE = 'FROM run_digests WHERE person IN (SELECT value FROM json_each(?))'
-/** A person may have been deleted while their archive was read. */
+/** A person may have been deleted while their archive was read. A team's lab may have got another owner. */
 const SAVE = `INSERT INTO run_digests (run, started_at, person, lab, is_offered, is_final, digest)
   SELECT :name, :startedAt, :person, :lab, :isOffered, :isFinal, :digest
   WHERE EXISTS (SELECT 1 FROM people WHERE id = :person)
-  ON CONFLICT (run, started_at) DO UPDATE SET is_final = excluded.is_final, digest = excluded.digest
-  WHERE person = excluded.person`
+  ON CONFLICT (run, started_at) DO UPDATE
+  SET is_final = excluded.is_final, digest = excluded.digest, person = excluded.person
+  WHERE person = excluded.person
+    OR excluded.person = (SELECT person FROM lab_owners WHERE run = :name AND started_at = :startedAt)`
 
 const keyOf = ({ name, startedAt }: Lab) => `${name} ${startedAt}`
 
