@@ -1,7 +1,12 @@
 /** Prints the table of learners by tasks, or writes it for a spreadsheet. */
 import { HalabError } from '../../../lib/errors.ts'
 import type { LabTable, TaskCell, TaskTable } from '../../../wire/debriefing-api.ts'
-import { effortWords, pointsWords, remarkWords, statusWords } from '../../../wire/task-table-words.ts'
+import {
+  effortWords,
+  pointsWords,
+  remarkWords,
+  statusWords,
+} from '../../../wire/task-table-words.ts'
 import { EXIT } from '../../exit.ts'
 import { type Io, note, paint, print, printJson } from '../../output/io.ts'
 import { writeOutput } from '../../output/output-file.ts'
