@@ -74,10 +74,10 @@ export function joinForm(
     { class: 'join-box' },
     el('h2', {}, title ? `Join “${title}”` : 'Join the class'),
     earlier && el('p', {}, `You are ${seatWords(earlier)}. You keep that seat and its results.`),
-    earlier &&
-      el('label', { class: 'join-other' }, isOther, `I am not ${earlier.name}: log that seat out`),
     ...(who ?? []),
     ...name,
+    earlier &&
+      el('label', { class: 'join-other' }, isOther, `I am not ${earlier.name}: log that seat out`),
     el('p', { class: 'join-fine' }, privacyWords(preview)),
     el('button', { type: 'submit', class: 'btn primary big' }, 'Join'),
   )
