@@ -52,7 +52,7 @@ async function join(learner: Page, name: string): Promise<string> {
 async function comeBack(learner: Page, code: string) {
   await learner.getByText('I have a return code or an invitation').click()
   await learner.getByLabel('Return code or invitation').fill(code)
-  await learner.getByRole('button', { name: 'Continue' }).click()
+  await learner.getByRole('button', { name: 'Use this code' }).click()
   await openLesson(learner)
 }
 
