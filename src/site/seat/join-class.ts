@@ -15,7 +15,7 @@ import { welcome } from './welcome.ts'
 
 const HOME = '/'
 
-/** The next page is loaded anew, because the router would keep the session, progress and labs of the earlier seat. */
+/** Makes the browser reload at the next link, because the router would keep the session, progress and labs of the earlier seat. */
 const forgetSeat = () =>
   document.addEventListener('astro:before-preparation', (event) => event.preventDefault())
 

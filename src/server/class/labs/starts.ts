@@ -90,7 +90,7 @@ export function createStarts(options: StartsOptions): Starts {
     throw outlook.queued(waiting, learner.id)
   }
 
-  /** The lab of a team waits under its first member, whoever has asked. */
+  /** A team's lab is queued under the id of its first member, so the team has only one place. */
   const toResume = (run: RunSummary): Waiting => ({
     person: sharing.peopleOf(run)[0]!,
     lab: run.lab,
