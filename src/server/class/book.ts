@@ -219,13 +219,25 @@ function replace(database: DatabaseSync, table: string, row: ReturnType<typeof c
     .run(...Object.values(row))
 }
 
+/** The tables whose rows belong to one person. */
+const PERSON_TABLES = [
+  ...PROGRESS_TABLES,
+  'sessions',
+  'lab_owners',
+  'outbox',
+  'lti_people',
+  'run_digests',
+  'predictions',
+  'extensions',
+  'hand_ins',
+  'assigned_grades',
+]
+
 function deletePeople(database: DatabaseSync, ids: readonly string[]): void {
-  for (const table of [...PROGRESS_TABLES, 'sessions', 'lab_owners', 'outbox', 'lti_people']) {
+  for (const table of PERSON_TABLES) {
     const remove = database.prepare(`DELETE FROM ${table} WHERE person = ?`)
     for (const id of ids) remove.run(id)
   }
-  for (const table of ['run_digests', 'predictions', 'extensions', 'hand_ins', 'assigned_grades'])
-    for (const id of ids) database.prepare(`DELETE FROM ${table} WHERE person = ?`).run(id)
   const remove = database.prepare('DELETE FROM people WHERE id = ?')
   for (const id of ids) remove.run(id)
 }

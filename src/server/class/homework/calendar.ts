@@ -2,7 +2,7 @@
 import type { Ledger } from '../../../wire/homework-api.ts'
 import type { HomeworkBook } from './book.ts'
 import { assignedLabs } from './results.ts'
-import { extendedMs, isExamOn, iso } from './rules.ts'
+import { iso, lastDueMs, openExams } from './rules.ts'
 
 /** Whether this lab is under an exam in this class: from the time to open until the last learner's deadline. */
 export type IsExamLab = (classId: string, lab: string) => boolean
@@ -25,15 +25,12 @@ export function createCalendar(book: HomeworkBook, now: () => number): Calendar 
       return []
     }
   }
-  const examsOf = (classId: string) => ledgersOf(classId).filter((each) => isExamOn(each, now()))
+  const examsOf = (classId: string) => openExams(ledgersOf(classId), now())
   return {
     isExamLab: (classId, lab) => assignedLabs(examsOf(classId)).includes(lab),
     hasExam: (classId) => examsOf(classId).length > 0,
     lastDeadline(classId) {
-      const all = ledgersOf(classId).flatMap(({ assignment, extensions }) =>
-        [{}, ...extensions].map((each) => extendedMs(assignment.dueAt, each)),
-      )
-      const lastMs = Math.max(0, ...all)
+      const lastMs = Math.max(0, ...ledgersOf(classId).map(lastDueMs))
       return lastMs > now() ? iso(lastMs) : undefined
     },
   }

@@ -9,7 +9,7 @@ import type { ClassBook } from '../book.ts'
 import type { Sharing } from '../teams/sharing.ts'
 import type { HomeworkBook, Place } from './book.ts'
 import { assignedLabs } from './results.ts'
-import { isExamOn, isRunning } from './rules.ts'
+import { isRunning, openExams } from './rules.ts'
 
 export interface Exams {
   /** The labs that are under an exam for a learner; none for staff. Without a person, those of all classes. */
@@ -35,8 +35,7 @@ interface Sources {
 }
 
 export function createExams({ book, classes, sharing, now }: Sources): Exams {
-  const examsOf = (classId: string): readonly Ledger[] =>
-    book.of(classId).filter((ledger) => isExamOn(ledger, now()))
+  const examsOf = (classId: string): readonly Ledger[] => openExams(book.of(classId), now())
 
   const exams: Exams = {
     closedTo(person) {

@@ -17,7 +17,7 @@ import { createExams, type Exams } from './exams.ts'
 import { createPublisher } from './grades.ts'
 import { handInHomework, openLedger } from './hand-in.ts'
 import { HOMEWORK_LIMITS } from './limits.ts'
-import { isExamOn, isRunning } from './rules.ts'
+import { isRunning, openExams } from './rules.ts'
 import { createVerdictReader } from './verdicts.ts'
 import { seatAssignments } from './views.ts'
 
@@ -69,7 +69,7 @@ export function createHomework(sources: Sources): Homework {
   }
 
   async function lookAt(classId: string): Promise<void> {
-    const on = book.of(classId).filter((ledger) => isExamOn(ledger, now()))
+    const on = openExams(book.of(classId), now())
     const learners = on.length > 0 ? classes.learners(classId).map(({ id }) => id) : []
     const running = await labOwners.runningOf(learners)
     const jobs = on.flatMap(({ assignment, work }) => {

@@ -56,14 +56,21 @@ export function attemptsLeft(ledger: Ledger, person: string, lab: string): numbe
   return Math.max(0, all - workOf(ledger, person, lab).length)
 }
 
+/** The deadline of the learner who has the most time. */
+export const lastDueMs = ({ assignment, extensions }: Ledger): number =>
+  Math.max(...[{}, ...extensions].map((each) => extendedMs(assignment.dueAt, each)))
+
 /** An exam lasts until the last learner's deadline, so that nobody can pass verdicts on to a learner with more time. */
 export function isExamOn(ledger: Ledger, nowMs: number): boolean {
-  const { assignment, extensions, work } = ledger
+  const { assignment, work } = ledger
   if (!assignment.exam) return false
-  const hasTime = [{}, ...extensions].some((each) => extendedMs(assignment.dueAt, each) > nowMs)
+  const hasTime = lastDueMs(ledger) > nowMs
   // An exam that is postponed after some have taken it stays closed.
   return work.some(isRunning) || ((isOpen(ledger, nowMs) || work.length > 0) && hasTime)
 }
+
+export const openExams = (ledgers: readonly Ledger[], nowMs: number): readonly Ledger[] =>
+  ledgers.filter((ledger) => isExamOn(ledger, nowMs))
 
 const rounded = (points: number): number => Number(points.toFixed(2))
 
