@@ -16,6 +16,8 @@ export const SERVER_LIMITS = {
   /** Largest frame from an agent. The map or the results of a large lab are one frame. */
   agentFrameBytes: 4 * 1024 * 1024,
   handshakeMs: 5_000,
+  /** How long an idle connection stays open. Each new one costs a TLS handshake, or the search for its user in `peer.ts`. */
+  keepAliveMs: 65_000,
   pingMs: 20_000,
   /** Number of unanswered pings after which a socket counts as dead. */
   missedPings: 2,

@@ -64,6 +64,7 @@ async function tryPort(
   let port = wanted
   for (const host of hosts) {
     const server = create()
+    server.keepAliveTimeout = SERVER_LIMITS.keepAliveMs
     server.prependListener('connection', (socket) => {
       if (!admits(socket)) socket.destroy()
     })

@@ -24,7 +24,7 @@ test('finds another user in the kernel’s table of connections', () => {
   const table =
     '   1: 0100007F:D431 0100007F:10E1 01 00000000:00000000 00:00000000 00000000  1001        0 77 1'
   const here = { localAddress: '127.0.0.1', localPort: 4321 }
-  expect(ownerOf({ ...here, remoteAddress: '127.0.0.1', remotePort: 54321 }, table)).toBe(1001)
+  expect(ownerOf({ ...here, remoteAddress: '127.0.0.1', remotePort: 54321 }, [table])).toBe(1001)
 })
 
 function ends({ localAddress, localPort, remoteAddress, remotePort }: Socket) {

@@ -20,26 +20,36 @@ type Ends = Pick<Socket, 'localAddress' | 'localPort' | 'remoteAddress' | 'remot
  * The uid of the user who opened the connection; null if it is already closed or comes from another machine;
  * undefined if this system does not report it. Source: Linux, Documentation/networking/proc_net_tcp.rst.
  */
-export function ownerOf(socket: Ends, tables = readTables()): number | null | undefined {
-  if (tables === undefined) return undefined
+export function ownerOf(
+  socket: Ends,
+  tables: Iterable<string | undefined> = readTables(),
+): number | null | undefined {
   const { localAddress = '', localPort = 0, remoteAddress = '', remotePort = 0 } = socket
   const end = (address: string, port: number) =>
     (LOOPBACK[address] ?? []).map((each) => `${each}:${hex(port)}`)
   const [theirs, ours] = [end(remoteAddress, remotePort), end(localAddress, localPort)]
-  for (const line of tables.split('\n')) {
-    const [, local = '', remote = '', state, , , , uid] = line.trim().split(/\s+/)
-    if (state === ESTABLISHED && theirs.includes(local) && ours.includes(remote)) return Number(uid)
+  if (theirs.length === 0) return null
+  for (const table of tables) {
+    if (table === undefined) return undefined
+    for (const line of table.split('\n')) {
+      const [, local = '', remote = '', state, , , , uid] = line.trim().split(/\s+/)
+      if (state === ESTABLISHED && theirs.includes(local) && ours.includes(remote))
+        return Number(uid)
+    }
   }
   return null
 }
 
 const hex = (port: number) => port.toString(16).toUpperCase().padStart(4, '0')
 
-function readTables(): string | undefined {
-  try {
-    return readFileSync('/proc/net/tcp', 'utf8') + readFileSync('/proc/net/tcp6', 'utf8')
-  } catch {
-    return undefined
+/** Reads each table only when it is needed: the kernel takes tens of milliseconds for one, even if it is empty. */
+function* readTables(): Generator<string | undefined> {
+  for (const file of ['/proc/net/tcp', '/proc/net/tcp6']) {
+    try {
+      yield readFileSync(file, 'utf8')
+    } catch {
+      yield undefined
+    }
   }
 }
 
