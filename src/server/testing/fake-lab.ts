@@ -51,7 +51,8 @@ export async function startFakeLab(
   const session = await createTerminalSession({ pty: program.pty, title: 'cp-1', size })
   const run = { ...RUN, name, ...more }
   const clients: string[] = []
-  const pages = new Set<WebSocket>()
+  /** The client's name for each socket of events. */
+  const pages = new Map<WebSocket, string>()
   let results: Results = {
     version: 1,
     lab: run.lab,
@@ -69,7 +70,9 @@ export async function startFakeLab(
   const publish = (event: AgentEvent) => {
     if (event.type === 'results') results = event.results
     const frame = JSON.stringify(event)
-    for (const page of pages) page.send(frame)
+    // As a real agent does, send the server's own connection only the lab's state and results.
+    const isForAll = event.type === 'run' || event.type === 'results'
+    for (const [page, client] of pages) if (isForAll || client !== 'relay') page.send(frame)
   }
   const openTerminal = ({ seat }: Sent): object => {
     const opened = terminalOf(terminalId(`t${answers.size}`, seat))
@@ -102,14 +105,15 @@ export async function startFakeLab(
   const sockets = new WebSocketServer({ server, perMessageDeflate: false })
   sockets.on('connection', (socket, { url, headers }) => {
     if (url !== '/v1/events') return attach(session, socket)
-    clients.push(String(headers['x-halab-client']))
+    const client = String(headers['x-halab-client'])
+    clients.push(client)
     const first: AgentEvent[] = [
       { type: 'run', run },
       { type: 'results', results },
       { type: 'terminals', terminals },
     ]
     for (const event of first) socket.send(JSON.stringify(event))
-    pages.add(socket)
+    pages.set(socket, client)
     socket.on('close', () => pages.delete(socket))
   })
   server.listen(socketOf(folder, name))
