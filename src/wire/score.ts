@@ -16,3 +16,7 @@ export const readScore = (value: unknown): Score | undefined =>
   possible(SCORE.safeParse(value).data)
 export const readBestScore = (value: unknown): BestScore | undefined =>
   possible(BEST.safeParse(value).data)
+
+/** The ids of the labs that have all their points. */
+export const passedLabs = (results: readonly (Score & { readonly lab: string })[]): string[] =>
+  results.filter(({ score, max }) => max > 0 && score >= max).map(({ lab }) => lab)

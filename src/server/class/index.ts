@@ -2,6 +2,7 @@
 import { diagnoseLimits, requireSeparateLabs } from '../../lab/engines/launch.ts'
 import { loadLabs } from '../../grading/labs/load.ts'
 import { coresHere } from '../../lib/resources.ts'
+import { passedLabs } from '../../wire/score.ts'
 import type { LabOwners } from '../people/lab-owners.ts'
 import type { CourseLesson } from '../pool/course.ts'
 import type { Runs } from '../runs.ts'
@@ -61,6 +62,9 @@ export function createClassParts(options: ClassOptions): ClassParts {
   const calendar = createCalendar(homework, options.homeworkClock)
   const sharing = createSharing(classes, labOwners, calendar.isExamLab)
   const teams = createTeams({ ...options, classes, sharing })
+  const progressIn = createClassProgress(store, (error) =>
+    warn(error, 'progress of the class not read'),
+  )
   const classLabs = createClassLabs({
     ...options,
     classes,
@@ -69,14 +73,7 @@ export function createClassParts(options: ClassOptions): ClassParts {
     hasExam: calendar.hasExam,
     cores: coresHere(),
     isHere: (person) => sockets.openOf(person) > 0,
-    passedOf(person) {
-      try {
-        return progressOf(person).read().passed
-      } catch {
-        // Only the number of labs that are prepared depends on this. Requests for the progress report the error.
-        return []
-      }
-    },
+    passedOf: ({ classId, id }) => passedLabs(progressIn(classId)(id).labs),
     now: Date.now,
   })
   const classSources: ClassSources = {
@@ -90,9 +87,7 @@ export function createClassParts(options: ClassOptions): ClassParts {
     fingerprint: options.fingerprint,
     progressOf: (person) => progressOf(person).read(),
     checkedOf: (person) => progressOf(person).checked(),
-    progressIn: createClassProgress(store, (error) =>
-      warn(error, 'progress of the class not read'),
-    ),
+    progressIn,
     socketsOf: (person) => sockets.openOf(person),
     labsOf: classLabs.stateOf,
     labPlaceOf: classLabs.placeOf,

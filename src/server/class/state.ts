@@ -13,6 +13,7 @@ import {
 import type { SendingSummary } from '../../wire/outbox-api.ts'
 import type { Results } from '../../wire/results.ts'
 import { hasFinished } from '../../wire/lesson-parts.ts'
+import { passedLabs } from '../../wire/score.ts'
 import type { Progress } from '../../wire/server-api.ts'
 import type { SeatTeam } from '../../wire/teams-api.ts'
 import type { Person } from '../people/person.ts'
@@ -156,7 +157,7 @@ function tileOf(
   const report = doing.results ? null : member.report
   const progress = progressOf(member.id)
   const labs = report?.progress.labs ?? progress.labs
-  const passed = labs.filter(({ score, max }) => max > 0 && score >= max).map(({ lab }) => lab)
+  const passed = passedLabs(labs)
   const tasks = tasksOf(report ?? doing.results)
   const lab = report ? report.lab : (doing.results?.lab ?? doing.run?.lab ?? null)
   const progressAtMs = Math.max(

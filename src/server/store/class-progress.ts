@@ -33,17 +33,21 @@ export function createClassProgress(
   store: Store,
   warn: (error: unknown) => void,
 ): (classId: string) => FindProgress {
-  let known = { classId: '', changes: -1, find: NOTHING }
+  const known = new Map<string, { readonly changes: number; readonly find: FindProgress }>()
   return (classId) => {
     const { changes } = store
-    if (known.classId === classId && known.changes === changes) return known.find
+    const before = known.get(classId)
+    if (before?.changes === changes) return before.find
+    let find = before?.find ?? NOTHING
     try {
-      known = { classId, changes, find: readClass(store, classId) }
+      find = readClass(store, classId)
     } catch (error) {
       warn(error)
-      known = { classId, changes, find: known.classId === classId ? known.find : NOTHING }
     }
-    return known.find
+    // This also removes a class that has been deleted.
+    for (const [id, each] of known) if (each.changes !== changes) known.delete(id)
+    known.set(classId, { changes, find })
+    return find
   }
 }
 

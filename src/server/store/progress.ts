@@ -3,6 +3,7 @@ import type { DatabaseSync } from 'node:sqlite'
 import { HalabError } from '../../lib/errors.ts'
 import type { CheckedScore } from '../../wire/class-api.ts'
 import type { Results, TaskResult } from '../../wire/results.ts'
+import { passedLabs } from '../../wire/score.ts'
 import type {
   AnswerProgress,
   ImportSummary,
@@ -142,14 +143,13 @@ export function createProgressBook(
       const solutions = all<SolutionProgress>(
         'SELECT lab, at FROM solutions WHERE person = ? ORDER BY lab',
       )
-      const passed = labs.filter(({ score, max }) => max > 0 && score >= max).map(({ lab }) => lab)
       return {
         lessons,
         labs,
         answers,
         questions,
         solutions,
-        passed,
+        passed: passedLabs(labs),
         ...(store.unwritten && { unwritten: store.unwritten }),
       }
     },

@@ -20,7 +20,7 @@ import type { Runs } from '../../runs.ts'
 import type { Store } from '../../store/database.ts'
 import type { Activity } from '../activity.ts'
 import type { ClassBook } from '../book.ts'
-import type { ClassRecord } from '../records.ts'
+import type { ClassRecord, Member } from '../records.ts'
 import type { Sharing } from '../teams/sharing.ts'
 import { requireAllowed } from './allowed.ts'
 import { createCpuRoom } from './cpu-room.ts'
@@ -85,8 +85,8 @@ export interface ClassLabsOptions {
   readonly freeBytes: () => Promise<number>
   /** Whether a page of this person is open. */
   readonly isHere: (person: string) => boolean
-  /** The labs that a person has passed. */
-  readonly passedOf: (person: string) => readonly string[]
+  /** The labs that a learner has passed. */
+  readonly passedOf: (learner: Member) => readonly string[]
   readonly now: () => number
   readonly warn: (error: unknown, what: string) => void
 }
@@ -153,7 +153,7 @@ export function createClassLabs(options: ClassLabsOptions): ClassLabs {
     labs.see(running)
     await cpu.see(running)
     isWatching = true
-    needs.pass(new Map(learners.map(({ id }) => [id, passedOf(id)])))
+    needs.pass(new Map(learners.map((each) => [each.id, passedOf(each)])))
     for (const { id } of learners) activity.run(id, labs.current(id))
     await ends.pauseAndResume(labs.all)
     isSettled = !isOpen && !labs.all.some(({ run }) => run.state === 'ready' || isBooting(run))
