@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Assignment, Ledger } from '../../../wire/homework-api.ts'
-import { commentOf, verdictWords } from './feedback.ts'
+import { commentOf } from './feedback.ts'
 import { attemptEndMs, DAY_MS, gradeOf, isExamOn, iso, MINUTE_MS } from './rules.ts'
 
 const DUE = Date.parse('2027-03-01T12:00:00.000Z')
@@ -73,25 +73,4 @@ test('more minutes move the end of an attempt, the deadline, and the end of the 
   ])
   const times = [DUE - DAY_MS - 1, DUE - DAY_MS, DUE + 19 * MINUTE_MS, DUE + 20 * MINUTE_MS]
   expect(times.map((nowMs) => isExamOn(exam, nowMs))).toEqual([false, true, true, false])
-})
-
-test.each([
-  [
-    'unanswered',
-    'Not answered yet. Answer here, or with `lab answer a VALUE`.',
-    'You did not answer this question.',
-  ],
-  [
-    'lost',
-    'cp-1 lost power, so everything on it stopped. Kill only one process.',
-    'cp-1 lost power, so everything on it stopped.',
-  ],
-  [
-    'waits',
-    '`etcd` on cp-2 has not been restarted yet. Wait, or use another node.',
-    'etcd on cp-2 has not been restarted.',
-  ],
-  ['untested', 'Run `lab start` to begin the test.', 'This task was not done.'],
-])('the verdict %s is worded for a lab that is over', (code, message, words) => {
-  expect(verdictWords({ status: 'fail', code, message })).toBe(words)
 })

@@ -3,7 +3,7 @@ import { loadLab } from '../../../grading/labs/load.ts'
 import { HalabError } from '../../../lib/errors.ts'
 import type { AgentClient } from '../../../wire/agent-client.ts'
 import type { Work } from '../../../wire/homework-api.ts'
-import { verdictWords } from './feedback.ts'
+import { verdictWords } from '../../../wire/verdict-words.ts'
 import { RESULTS } from './input.ts'
 import { HOMEWORK_LIMITS } from './limits.ts'
 
