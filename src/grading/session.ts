@@ -8,6 +8,7 @@ import type { TaskSpec } from './labs/lab-definition.ts'
 import { isEmptyAnswer } from './answers.ts'
 import type { Verdict } from './verdict.ts'
 import { type TaskScore, initialTaskScore, applyVerdict } from './score.ts'
+import { createWrongAttempts } from './wrong-attempts.ts'
 
 /** Counts that a reset does not change. */
 interface TaskCounts {
@@ -65,8 +66,6 @@ interface TaskState {
   counts: TaskCounts
   /** The last result of the task's check, even if the task had already passed. */
   latest: Verdict
-  /** The reason for which the task first failed after the lab was ready; undefined before that. */
-  untouched?: string
 }
 
 /**
@@ -80,6 +79,7 @@ export function createGradingSession(options: GradingSessionOptions): GradingSes
   let queue: Promise<unknown> = Promise.resolve()
   let waiting: Promise<Results> | null = null
   let memory = emptyMemory()
+  let wrongAttempts = createWrongAttempts()
 
   function keptOf(task: string): KeptTask | undefined {
     return kept?.epoch === epoch ? kept.tasks.get(task) : undefined
@@ -121,12 +121,9 @@ export function createGradingSession(options: GradingSessionOptions): GradingSes
     if (history.epoch === epoch) return
     epoch = history.epoch
     memory = emptyMemory()
+    wrongAttempts = createWrongAttempts()
     for (const [id, state] of states)
-      Object.assign(state, {
-        score: atLeast(initialTaskScore(), keptOf(id)),
-        told: 0,
-        untouched: undefined,
-      })
+      Object.assign(state, { score: atLeast(initialTaskScore(), keptOf(id)), told: 0 })
   }
 
   async function gradeNow(tasks?: readonly string[]): Promise<Results> {
@@ -139,7 +136,9 @@ export function createGradingSession(options: GradingSessionOptions): GradingSes
         ...(tasks && { tasks }),
       })
       // If the lab was reset during the grading, these verdicts are about a state that no longer exists.
-      if (history.epoch === asked) for (const { id, verdict } of graded) settleTask(id, verdict)
+      if (history.epoch !== asked) return results()
+      for (const { id, verdict } of graded) settleTask(id, verdict)
+      wrongAttempts.see(graded.map(({ id }) => ({ id, verdict: stateOf(id).score.verdict })))
     }
     return results()
   }
@@ -155,7 +154,6 @@ export function createGradingSession(options: GradingSessionOptions): GradingSes
     const task = { check: grader.tasks[id], max: maxOf(id) }
     state.score = atLeast(applyVerdict(state.score, verdict, task, context.now()), keptOf(id))
     const { status, code, message, observed, expected } = state.score.verdict
-    if (status === 'fail' && code !== 'lab-not-ready') state.untouched ??= code
     const same = before.status === status && before.code === code
     if (same && state.score.points === state.told) return
     state.told = state.score.points
@@ -175,7 +173,7 @@ export function createGradingSession(options: GradingSessionOptions): GradingSes
   }
 
   function resultOf(task: TaskSpec): TaskResult {
-    const { score, at, counts, untouched } = stateOf(task.id)
+    const { score, at, counts } = stateOf(task.id)
     const { status, code, message, evidence } = score.verdict
     const { points } = score
     const shown = Object.values(counts.shown).reduce((sum, each) => sum + each, 0)
@@ -192,7 +190,7 @@ export function createGradingSession(options: GradingSessionOptions): GradingSes
       hints,
       at,
       evidence,
-      ...(status === 'fail' && code !== (untouched ?? code) && { changed: true }),
+      ...(status === 'fail' && wrongAttempts.has(task.id) && { changed: true }),
     }
   }
 

@@ -27,7 +27,7 @@ export interface TaskResult {
   readonly at: string
   /** Numbers of the evidence lines on which the verdict is based. */
   readonly evidence: readonly number[]
-  /** Set if the task fails for another reason than at its first grading, which shows a wrong attempt without a check. */
+  /** Set if the task fails for a new reason that did not come with the solution of another task: a wrong attempt without a check. */
   readonly changed?: true
   /** Set in an exam. The other fields then say nothing about the verdict. */
   readonly withheld?: true
