@@ -37,7 +37,7 @@ function findLeader(context: GraderContext): Promise<Verdict> {
       )
     }
     return said.name === holder.node
-      ? pass(`When you answered, the holder of the lease was ${holder.identity}.`, holder.evidence)
+      ? pass(`When you answered, the scheduler on ${holder.node} held the lease.`, holder.evidence)
       : fail('not-the-holder', 'When you answered, another node held the lease.')
   })
 }

@@ -35,7 +35,7 @@ export function judgeAnswer<T>(
   read: Reader<T>,
   judge: Judge<T>,
 ): Promise<Verdict> {
-  return judgeLast(context, task, read, judge, (value) => `You said ${shown(value)}. `)
+  return judgeLast(context, task, read, judge, (answer) => `${quoted(answer)}. `)
 }
 
 /** Like `judgeAnswer`, but the verdict does not repeat the answer. It is for answers that have many parts. */
@@ -65,7 +65,7 @@ async function judgeLast<T>(
   task: string,
   read: Reader<T>,
   judge: Judge<T>,
-  opening: (value: string) => string,
+  opening: (answer: Answer) => string,
 ): Promise<Verdict> {
   const answer = givenTo(context, task)
   if ('status' in answer) return answer
@@ -76,7 +76,7 @@ async function judgeLast<T>(
   if (verdict.status === 'error') return verdict
   return {
     ...verdict,
-    message: opening(value) + verdict.message,
+    message: opening(answer) + verdict.message,
     evidence: [...verdict.evidence, ...evidence],
   }
 }
@@ -107,7 +107,7 @@ export function answerIs(
       const why = `${shown(answer.value)} is not one of the choices.${named(choices)}`
       return notJudged(context, answer, { code: 'unclear-answer', why })
     }
-    const said = `You said ${shown(answer.value)}`
+    const said = quoted(answer)
     return wrong
       ? fail(wrong.code, `${said}. ${wrong.message}`, answer.evidence, details)
       : pass(`${said}. That is right.`, answer.evidence, details)
@@ -147,6 +147,10 @@ function givenTo(context: GraderContext, task: string): Answer | Verdict {
     `Not answered yet. Answer here, or with \`lab answer ${task} VALUE\`.${which}`,
   )
 }
+
+/** All members of a team read the same verdict. */
+const quoted = ({ value, seat }: Answer): string =>
+  `${seat ? 'Your team' : 'You'} said ${shown(value)}`
 
 const choicesOf = ({ spec }: GraderContext, task: string): readonly string[] =>
   spec.tasks?.find(({ id }) => id === task)?.choices ?? []

@@ -409,3 +409,9 @@ describe('a wrong attempt without a check', () => {
     expect(await changedBy(pass('It is there.'))).toBeUndefined()
   })
 })
+
+it('says that the team has answered, because all members read the verdict', async () => {
+  const { log, session } = setUp({ a: (context) => answerIs(context, 'a', number(3)) }, 'question')
+  log.ready(0)
+  expect((await session.answer('a', '4', 2)).message).toMatch(/^Your team said 4\. /)
+})

@@ -34,6 +34,8 @@ export interface Note extends Required<Omit<NoteObservation, 'kind'>> {
 }
 export interface Answer {
   readonly value: string
+  /** Set if a member of a team gave the answer. */
+  readonly seat?: number
   readonly ms: number
   readonly evidence: readonly number[]
 }

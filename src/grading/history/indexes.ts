@@ -74,7 +74,7 @@ export function createIndexes() {
       case 'answer':
         answers.set(line.task, [
           ...(answers.get(line.task) ?? []),
-          { value: line.value, ...here(line) },
+          { value: line.value, ...(line.seat && { seat: line.seat }), ...here(line) },
         ])
         return
       default:

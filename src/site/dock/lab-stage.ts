@@ -189,7 +189,7 @@ function startPanel(state: LabState): HTMLElement {
       'p',
       {},
       summary
-        ? 'Your own cluster, with real etcd and Kubernetes. Break it however you like; it is deleted when you end the lab.'
+        ? 'A cluster with real etcd and Kubernetes. Break it however you like; it is deleted when you end the lab.'
         : 'This halab does not know the lab of this lesson. Was halab started from an older checkout?',
     ),
     summary && taskPreview(summary.tasks),
