@@ -33,6 +33,8 @@ class LabPanels extends HTMLElement {
   #halves: SplitPane | undefined
   #keyBar: ReturnType<typeof keyBar> | undefined
   #tasksTab: HTMLElement | undefined
+  /** Whether the reader has used the tasks since a terminal was last shown. */
+  #isAtTasks = false
   /** Requests for terminals that wait until the lab is usable. Null while the lab is usable. */
   #wishes: OpenTerminalRequest[] | null = []
 
@@ -49,7 +51,11 @@ class LabPanels extends HTMLElement {
       signal,
     )
     this.#keyBar = keyBar(() => this.#frontPane, signal)
-    this.#tasksTab = this.#halves.add('tasks', 'Tasks', taskList(signal))
+    const tasks = taskList(signal)
+    this.#tasksTab = this.#halves.add('tasks', 'Tasks', tasks)
+    for (const part of [this.#tasksTab, tasks])
+      for (const event of ['click', 'keydown'])
+        part.addEventListener(event, () => (this.#isAtTasks = true))
     this.replaceChildren(
       labDone(this, signal),
       this.#find.element,
@@ -95,7 +101,7 @@ class LabPanels extends HTMLElement {
     // Every lab starts with a terminal on the workstation.
     if (!state.isGuest && ![...this.#panes.values()].some(isWorkstation))
       void this.#openNode('workstation').then(
-        (pane) => pane && this.#halves?.select(pane.id),
+        (pane) => pane && this.#offer(pane),
         () => undefined, // Tried again at the lab's next update.
       )
     const wishes = this.#wishes ?? []
@@ -131,8 +137,13 @@ class LabPanels extends HTMLElement {
     this.#panes.set(summary.id, pane)
     const tab = this.#halves?.add(summary.id, pane.name, pane.element)
     if (tab) setAttributes(tab, { translate: 'no' })
-    if (isWorkstation(pane) && same === 0) this.#halves?.select(summary.id)
+    if (isWorkstation(pane) && same === 0) this.#offer(pane)
     return pane
+  }
+
+  /** Shows a terminal that the reader has not asked for, unless the reader has chosen the tasks. */
+  #offer({ id }: TerminalPane) {
+    if (!this.#isAtTasks) this.#halves?.select(id)
   }
 
   async #onWish(wish: OpenTerminalRequest) {
@@ -217,6 +228,7 @@ class LabPanels extends HTMLElement {
   }
 
   #onShown(key: string) {
+    if (this.#panes.has(key)) this.#isAtTasks = false
     this.#panes.get(key)?.shown()
     this.#keyBar?.update()
   }
