@@ -91,11 +91,13 @@ test('tiles and notices are in words, and a learner can be renamed and removed',
   }
   const fake = await openBigClass(page, opened)
   await expect(page).toHaveTitle(/^High availability, autumn class/)
-  await expect(page.locator('.class-notice p')).toHaveText([
+  await expect(page.locator('.class-notice > div > p')).toHaveText([
     'Labs have no memory limit.',
     'Learners who are waiting for a lab: 1.',
-    'Labs cannot be started: The server has a limit. Raise HALAB_MAX_LABS. See the manual.',
+    'The server has a limit. Labs cannot be started.',
   ])
+  await page.locator('.class-notice summary:visible').press('Enter')
+  await expect(page.getByText('Raise HALAB_MAX_LABS. See the manual.')).toBeVisible()
   await expect(page.locator('.class-notice a')).toHaveAttribute('href', '/manual/sizing/')
   const shown = tile(page, 'Instructor')
   for (const words of ['Roster: Ann Hill', current.labTitle, current.title, why])

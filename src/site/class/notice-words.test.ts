@@ -20,7 +20,7 @@ test('a class without problems has no notice', () => {
 
 test('the owner learns that nobody else can open the address', () => {
   const local = { ...quiet, joinUrl: 'http://127.0.0.1:4000/join/#BCDF-GHJK' }
-  expect(noticeWords(local, owner)[0]).toMatch(/^Only browsers on this machine/)
+  expect(noticeWords(local, owner)[0]?.words).toMatch(/^Only browsers on this machine/)
   expect(noticeWords(local, { ...owner, role: 'helper' })).toEqual([])
 })
 
@@ -28,23 +28,26 @@ test('a full machine and a full class are reported', () => {
   const trouble = { code: 'no-memory', message: 'Only 300 MiB are free', hint: 'End a lab.' }
   const full = { ...quiet, seatLimit: 1, labs: { ready: {}, starting: 2, waiting: 3, trouble } }
   expect(noticeWords(full, owner)).toEqual([
-    'All seats are taken (1 of 1).',
-    'Labs that are starting: 2. Learners who are waiting for a lab: 3.',
-    'Labs cannot be started: Only 300 MiB are free. End a lab.',
+    { words: 'All seats are taken (1 of 1).' },
+    { words: 'Labs that are starting: 2. Learners who are waiting for a lab: 3.' },
+    { words: 'Only 300 MiB are free. Labs cannot be started.', hint: 'End a lab.' },
   ])
 })
 
 test('a closed class says only when its data is deleted', () => {
   const closed = { ...quiet, closedAt: '2026-12-23T12:00:00.000Z', seatLimit: 1 }
   expect(noticeWords(closed, owner)).toEqual([
-    'The class is closed, and its labs are paused. Its data is deleted on 6 Jan 2027.',
+    { words: 'The class is closed, and its labs are paused. Its data is deleted on 6 Jan 2027.' },
   ])
 })
 
 test('a full server is not said to hold learners up while none is waiting', () => {
   const trouble = { code: 'no-cpu', message: 'This machine has no CPU left for another lab' }
   expect(noticeWords({ ...quiet, labs: { ...quiet.labs, trouble } }, owner)).toEqual([
-    'No learner is waiting, but no more labs can be started in advance: This machine has no CPU left for another lab.',
+    {
+      words:
+        'This machine has no CPU left for another lab. No more labs are started in advance, but no learner is waiting.',
+    },
   ])
 })
 
@@ -52,7 +55,7 @@ test('a warning about the machine and a message with its sender have a line each
   const message = { id: 'm', text: 'Break', from: 'Maria', at: quiet.forgetAt, until: null }
   const warning = { code: 'class-limits', message: 'Labs have no limit', hint: 'Delegate one.' }
   expect(noticeWords({ ...quiet, message }, owner, [warning])).toEqual([
-    'Labs have no limit. Delegate one.',
-    'Everyone sees: “Break” (from Maria)',
+    { words: 'Labs have no limit.', hint: 'Delegate one.', isLasting: true },
+    { words: 'Everyone sees: “Break” (from Maria)' },
   ])
 })

@@ -10,24 +10,34 @@ type Noticed = Pick<
   'closedAt' | 'forgetAt' | 'joinUrl' | 'labs' | 'seats' | 'seatLimit' | 'message'
 >
 
-/** One text for each line. `warnings` says what the server's machine lacks for a class. */
+export interface Notice {
+  readonly words: string
+  /** What helps. The page shows it on request. */
+  readonly hint?: string | undefined
+  /** Set if the notice is about the machine, and so is the same whenever the page is opened. */
+  readonly isLasting?: true
+}
+
+/** `warnings` says what the server's machine lacks for a class. */
 export function noticeWords(
   state: Noticed,
   { role }: PersonSummary,
   warnings: readonly ErrorBody[] = [],
-): readonly string[] {
+): readonly Notice[] {
   const { closedAt, forgetAt, joinUrl, labs, seats, seatLimit, message } = state
   if (closedAt !== null)
-    return [`The class is closed, and its labs are paused. ${deletionWords(forgetAt)}`]
-  return [
-    isOnlyHere(joinUrl) &&
-      role === 'owner' &&
-      `Only browsers on this machine can open the address to join. To let in others, see ${manualPage('teaching')}.`,
-    ...warnings.map(sentences),
-    seats.length >= seatLimit && `All seats are taken (${seats.length} of ${seatLimit}).`,
-    ...labsWords(labs),
-    message && `Everyone sees: “${message.text}” (from ${message.from ?? 'Instructor'})`,
-  ].filter((words): words is string => Boolean(words))
+    return [{ words: `The class is closed, and its labs are paused. ${deletionWords(forgetAt)}` }]
+  const onlyHere = `Only browsers on this machine can open the address to join. To let in others, see ${manualPage('teaching')}.`
+  const notices: readonly (Notice | false | null)[] = [
+    isOnlyHere(joinUrl) && role === 'owner' && { words: onlyHere, isLasting: true },
+    ...warnings.map((warning): Notice => ({ ...noticeOf(warning), isLasting: true })),
+    seats.length >= seatLimit && {
+      words: `All seats are taken (${seats.length} of ${seatLimit}).`,
+    },
+    ...labsNotices(labs),
+    message && { words: `Everyone sees: “${message.text}” (from ${message.from ?? 'Instructor'})` },
+  ]
+  return notices.flatMap((notice) => notice || [])
 }
 
 export const deletionWords = (forgetAt: string | null): string =>
@@ -38,20 +48,26 @@ export const deletionWords = (forgetAt: string | null): string =>
 /** The server also prepares labs that nobody has asked for yet, and may run out of room with those. */
 const NO_ROOM: ReadonlySet<string> = new Set(['no-cpu', 'no-memory', 'cluster-full'])
 
-function labsWords({ starting, waiting, trouble }: ClassLabs): readonly string[] {
+function labsNotices({
+  starting,
+  waiting,
+  trouble,
+}: ClassLabs): readonly (Notice | false | null)[] {
   const counts = [
     starting > 0 && `Labs that are starting: ${starting}.`,
     waiting > 0 && `Learners who are waiting for a lab: ${waiting}.`,
-  ]
+  ].filter(Boolean)
   const effect =
     waiting === 0 && NO_ROOM.has(trouble?.code ?? '')
-      ? 'No learner is waiting, but no more labs can be started in advance'
-      : 'Labs cannot be started'
-  return [counts.filter(Boolean).join(' '), trouble ? `${effect}: ${sentences(trouble)}` : '']
+      ? ' No more labs are started in advance, but no learner is waiting.'
+      : ' Labs cannot be started.'
+  return [counts.length > 0 && { words: counts.join(' ') }, trouble && noticeOf(trouble, effect)]
 }
 
-const sentences = ({ message, hint = '' }: ErrorBody): string =>
-  `${message.replace(/\.$/, '')}. ${hint}`.trim()
+const noticeOf = ({ message, hint }: ErrorBody, effect = ''): Notice => ({
+  words: `${message.charAt(0).toUpperCase()}${message.slice(1).replace(/\.$/, '')}.${effect}`,
+  hint,
+})
 
 /** Whether an address means the machine on which the browser runs. */
 function isOnlyHere(address: string): boolean {

@@ -18,6 +18,7 @@ type Setting =
   | 'beside-share'
   | `design:${string}`
   | `hints:${string}`
+  | `notices:${string}`
   | `predict:${string}`
   | `question:${string}`
   | `place:${string}`

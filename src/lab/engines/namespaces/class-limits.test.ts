@@ -11,9 +11,14 @@ test('only a group with both limits needs no advice', () => {
 })
 
 test.each([
-  [{ version: 2, memory: false, cpu: false }, USER, /no memory limit.*delegated/, 'systemd-run'],
-  [{ version: 2, memory: true, cpu: false }, USER, /3 GiB.*no equal share/, 'Delegate=yes'],
-  [{ version: 1, memory: false, cpu: true }, USER, /no memory limit.*an equal share/, 'cgroup v2'],
+  [
+    { version: 2, memory: false, cpu: false },
+    USER,
+    /take memory and CPU time away.*delegated/,
+    'systemd-run',
+  ],
+  [{ version: 2, memory: true, cpu: false }, USER, /take CPU time away/, 'Delegate=yes'],
+  [{ version: 1, memory: false, cpu: true }, USER, /take memory away/, 'cgroup v2'],
   [
     { version: 2, memory: false, cpu: false },
     { ...USER, container: 'halab' },

@@ -32,13 +32,17 @@ export function limitsCheck(
     message,
     hint,
   })
-  const ofMemory = memory ? `at most ${MEMORY_BYTES / 2 ** 30} GiB of memory` : 'no memory limit'
-  const found = `Each lab of a class has ${ofMemory}, and ${cpu ? 'an' : 'no'} equal share of the CPU`
-  if (memory && cpu) return note(found, null)
+  if (memory && cpu)
+    return note(
+      `Each lab of a class has at most ${MEMORY_BYTES / 2 ** 30} GiB of memory, and an equal share of the CPU`,
+      null,
+    )
+  const unlimited = [!memory && 'memory', !cpu && 'CPU time'].filter(Boolean).join(' and ')
+  const found = `One lab of a class can take ${unlimited} away from the others`
   if (container)
     return note(
-      `${found}: labs share the limits of the container`,
-      'One lab can take the memory of all others. For a limit on each lab, run the server outside a container, or use --engine pods.',
+      `${found}, because all share the limits of the container`,
+      'For a limit on each lab, run the server outside a container, or use --engine pods.',
     )
   if (version === 1)
     return note(
