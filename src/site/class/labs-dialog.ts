@@ -5,16 +5,13 @@ import { labState } from '../lab-state/store.ts'
 import type { Desk } from './desk.ts'
 import { openDialog } from './dialog.ts'
 import { field, select } from './fields.ts'
-import { oneForEachLab } from '../progress/outline.ts'
-import { chosenLessons, lessonOf } from './seats.ts'
+import { classLabs, labOption } from './lab-choices.ts'
+import { lessonOf } from './seats.ts'
 
 export function openLabsDialog(desk: Desk) {
-  const { lesson, lessons, seats, seatLimit, rosterSize, labs } = desk.state()
+  const { lesson, seats, seatLimit, rosterSize, labs } = desk.state()
   const known = new Map(labState().labs.map(({ id, title }) => [id, title]))
-  const options = oneForEachLab(
-    chosenLessons(desk.course, lessons).flatMap((module) => module.lessons),
-  ).map(({ lab, title }) => [lab, `${known.get(lab) ?? title} (${lab})`] as const)
-  const lab = select(options, lessonOf(desk.course, lesson)?.lab)
+  const lab = select(classLabs(desk).map(labOption), lessonOf(desk.course, lesson)?.lab)
   const count = el('input', {
     type: 'number',
     required: true,

@@ -8,8 +8,7 @@ import {
 import { el } from '../../elements/dom.ts'
 import type { Desk } from '../desk.ts'
 import { choice, field, select } from '../fields.ts'
-import { oneForEachLab } from '../../progress/outline.ts'
-import { chosenLessons } from '../seats.ts'
+import { classLabs, labOption } from '../lab-choices.ts'
 
 interface GradebookFields {
   readonly element: HTMLElement
@@ -30,12 +29,14 @@ const IDENTIFIERS: Readonly<Record<Identifier | '', string>> = {
 }
 
 export function gradebookFields(desk: Desk): GradebookFields {
-  const { lessons, rosterSize } = desk.state()
-  const labs = oneForEachLab(
-    chosenLessons(desk.course, lessons).flatMap((module) => module.lessons),
-  ).map(({ lab, title }) => [lab, title] as const)
+  const { rosterSize } = desk.state()
+  const labs = classLabs(desk)
   const format = select(Object.entries(FORMATS), rosterSize === null ? 'csv' : 'moodle')
-  const lab = select([['', 'All labs that have results'], ...labs])
+  const lab = select([['', 'All labs that have results'], ...labs.map(labOption)])
+  const names = select([
+    ['id', 'The labs’ ids, as on the command line'],
+    ['title', 'The labs’ titles'],
+  ])
   const title = el('input', { type: 'text', maxlength: String(GRADEBOOK_INPUT.titleChars) })
   const identifyBy = select(Object.entries(IDENTIFIERS))
   const outOf = el('input', {
@@ -49,11 +50,12 @@ export function gradebookFields(desk: Desk): GradebookFields {
   const titleNote =
     'For an assignment in Canvas, add its number, as in Quorum (1234), and enter its points as the maximum grade.'
   const forOneLab = el('div', {}, field('Title of the column', title, titleNote))
+  const forAllLabs = el('div', {}, field('Name the columns by', names))
   const forMoodle = el('div', {}, field('Identify people by', identifyBy))
   const element = el(
     'div',
     {},
-    ...[field('Format', format), field('Lab', lab), forOneLab, forMoodle],
+    ...[field('Format', format), field('Lab', lab), forOneLab, forAllLabs, forMoodle],
     field(
       'Maximum grade',
       outOf,
@@ -63,6 +65,8 @@ export function gradebookFields(desk: Desk): GradebookFields {
   )
   const render = () => {
     forOneLab.hidden = lab.value === ''
+    title.placeholder = lab.value
+    forAllLabs.hidden = lab.value !== ''
     forMoodle.hidden = format.value !== 'moodle'
   }
   element.addEventListener('change', render)
@@ -73,6 +77,7 @@ export function gradebookFields(desk: Desk): GradebookFields {
     request: () => ({
       format: format.value as GradebookFormat,
       selfReported: counts.checked ? 'count' : 'omit',
+      ...(names.value === 'title' && { labs }),
       ...(lab.value !== '' && { labs: [{ lab: lab.value, title: title.value }] }),
       ...(outOf.valueAsNumber > 0 && { outOf: outOf.valueAsNumber }),
       ...(identifyBy.value !== '' && { identifyBy: identifyBy.value as Identifier }),
