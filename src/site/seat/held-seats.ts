@@ -13,15 +13,17 @@ export function heldSeats(
 ): readonly HTMLElement[] {
   if (seats.length === 0) return []
   const forms = seats.map((seat) => {
-    const label = `Go back as ${seatWords(seat)}`
+    const verb = seat.isCurrent ? 'Stay' : 'Go back'
+    const label = `${verb} as ${seatWords(seat)}`
     const form = el(
       'form',
       {},
-      el('p', {}, seatWords(seat)),
-      el('button', { type: 'submit', class: 'btn', 'aria-label': label }, 'Go back'),
+      el('p', {}, `${seat.isCurrent ? 'You are ' : ''}${seatWords(seat)}`),
+      el('button', { type: 'submit', class: 'btn', 'aria-label': label }, verb),
     )
     onSubmit(form, () => choose(seat))
     return form
   })
-  return [el('section', { class: 'join-held' }, el('h2', {}, 'Your other classes'), ...forms)]
+  const others = seats.some(({ isCurrent }) => isCurrent) ? '' : 'other '
+  return [el('section', { class: 'join-held' }, el('h2', {}, `Your ${others}classes`), ...forms)]
 }
