@@ -79,7 +79,7 @@ test(
     await expect(slide).toContainText('Deleted the Lease, which does not stop the leader')
 
     await page.goto(`${origin}/class/#tasks`)
-    await expect(page.getByRole('row', { name: /^Cem/ })).toContainText('not passed')
+    await expect(page.getByRole('row', { name: /^Cem/ })).toContainText('tried')
     await expect(page.getByRole('row', { name: /^Ann/ })).toContainText(/passed in \d:\d\d/)
   },
 )

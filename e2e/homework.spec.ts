@@ -5,7 +5,8 @@ import { join } from 'node:path'
 import type { Browser, Page } from '@playwright/test'
 import { gradedLabs } from '../src/lab/agent/testing/graded-labs.ts'
 import { startServer } from '../src/server/index.ts'
-import { ask, openClass } from './support/class.ts'
+import type { ClassState } from '../src/wire/class-api.ts'
+import { ask, joinClass, openClass } from './support/class.ts'
 import { expect, expectAccessible, test } from './support/test.ts'
 
 /** Opens a class on a server of its own: the instructor is on `page`, and Ann has joined in another browser. */
@@ -58,7 +59,11 @@ test('homework is set, handed in, and comes back as feedback', async ({
   await ann.getByRole('link', { name: 'Open the lab' }).press('Enter')
   await ann.getByRole('button', { name: 'Start lab' }).press('Enter')
   await expect(await answer(ann, 'cp-2')).toContainText('cp-2 held the lease.')
+  const seen = Promise.withResolvers<void>()
+  await ann.route('**/hand-in', (route) => seen.promise.then(() => route.continue()))
   await ann.getByRole('button', { name: 'Hand in' }).press('Enter')
+  await expect(ann.locator('.hand-in')).toContainText('Checking your lab')
+  seen.resolve()
   await expect(ann.locator('.hand-in')).toContainText('1 of 3 points.')
   await ann.getByRole('link', { name: 'Assignments' }).press('Enter')
   await expect(ann.locator('.feedback')).toContainText('No process has been killed.')
@@ -102,5 +107,53 @@ test(
     await ask(page, 'POST', '/class/assignments/1/change', { dueAt: new Date().toISOString() })
     await ann.reload()
     await expect(ann.locator('.assignment')).toContainText('1 of 3 points.')
+  },
+)
+
+test(
+  'a class with homework keeps today’s time, and a phone shows name, team and timer',
+  { tag: '@all-pages' },
+  async ({ page, browser, halab: _built }) => {
+    await using stack = new AsyncDisposableStack()
+    const { ann, origin } = await openSchool(page, browser, stack)
+    const inMinutes = (minutes: number) => new Date(Date.now() + minutes * 60_000)
+    await page.reload()
+    await page.getByRole('button', { name: 'Set an end…' }).press('Enter')
+    // This locale writes a local time as the field needs it.
+    const end = inMinutes(150).toLocaleString('sv').slice(0, 16).replace(' ', 'T')
+    await page.getByLabel('End', { exact: true }).fill(end)
+    await expectAccessible(page)
+    await page.getByRole('button', { name: 'Set the end' }).press('Enter')
+    await expect(page.locator('.class-time')).toContainText(/^2 h \d+ min left \(/)
+    const wanted = { title: 'Week 1', labs: ['tour'], dueAt: inMinutes(8 * 24 * 60) }
+    await ask(page, 'POST', '/class/assignments', wanted)
+    await expect(page.locator('.class-time')).toContainText(
+      /^2 h [23]\d min left today.*open until/,
+    )
+    await page.getByRole('button', { name: '+15 min' }).press('Enter')
+    await expect(page.locator('.class-time')).toContainText(/^2 h 4\d min left today/)
+
+    await ask(page, 'POST', '/class/messages', { text: 'Break' })
+    await page.getByRole('button', { name: /^Close: Only browsers/ }).press('Enter')
+    await expect(page.locator('.class-notice button').first()).toBeFocused()
+    await page.reload()
+    await expect(page.locator('.class-notice')).toContainText('Everyone sees')
+    await expect(page.locator('.class-notice')).not.toContainText('Only browsers')
+    await expectAccessible(page)
+
+    const { code } = await ask<ClassState>(page, 'GET', '/class')
+    await joinClass(origin, code, 'Ben')
+    await ask(page, 'POST', '/class/teams', { seats: [1, 2] })
+    await ask(page, 'POST', '/class/timer', { minutes: 10 })
+    await ann.setViewportSize({ width: 390, height: 844 })
+    await ann.goto(`${origin}/start/welcome/`)
+    for (const part of ['.seat-timer', '.seat-who span', '.seat-team', '.seat-help'])
+      await expect(ann.locator(part)).toBeInViewport({ ratio: 1 })
+    await expectAccessible(ann)
+
+    await ann.locator('.seat-who').press('Enter')
+    await ann.getByRole('button', { name: /another class/ }).press('Enter')
+    await expect(ann.getByRole('button', { name: /^Stay as Ann/ })).toBeVisible()
+    await expect(ann.getByRole('button', { name: /^Go back/ })).toHaveCount(0)
   },
 )

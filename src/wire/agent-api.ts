@@ -6,6 +6,7 @@
  *   GET  /v1/results                   Results (no attempt is counted); with `?glance`, a lab at rest stays at rest
  *   GET  /v1/at-rest?glance            true if the lab is probed at the slow rate
  *   POST /v1/check     CheckRequest    Results (counts an attempt for each task named, or all)
+ *   POST /v1/grade                     Results (grades all tasks now, and counts no attempt)
  *   POST /v1/tasks/ID/hint             Hint
  *   POST /v1/tasks/ID/answer {value}   TaskResult
  *   POST /v1/faults    FaultRequest    FaultReceipt

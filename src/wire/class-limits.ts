@@ -14,6 +14,8 @@ export const CLASS_INPUT = {
   verdictChars: 300,
   /** The class's data is deleted this many days after its end. */
   keepDays: 14,
+  /** An end that is further away than this is on another day. */
+  farHours: 12,
   /** A class without an end is closed after this time, because its instructor has forgotten it. */
   openHours: 24,
   /** A class without daily hours that lasts longer than this is no workshop: its learners come when they like. */

@@ -18,17 +18,23 @@ export interface DaysChange {
   readonly hours?: DailyHours | null
   /** Learners' labs are paused from now until this ISO time. */
   readonly pausedUntil?: string | null
-  /** Until this ISO time, labs also run outside the daily hours. */
+  /** Until this ISO time, labs also run outside the daily hours. Without daily hours, it is `meetsUntil`. */
   readonly overtimeUntil?: string | null
 }
 
-/** Where an open class is in its day. At most one of the two times is set. */
+/** Where an open class is in its day. At most one of the times is set. */
 export interface ClassDay {
   /** Set while the class is paused: when its labs continue. */
   readonly continuesAt?: string
   /** When the labs are paused for the night; absent on the last day. */
   readonly pausesAt?: string
+  /** When today's meeting is over, in a class that homework has made longer. Labs continue after this time. */
+  readonly meetsUntil?: string
 }
+
+/** Whether a time is on another day, so that nobody in the room counts the minutes until then. */
+export const isFar = (time: string, nowMs: number): boolean =>
+  Date.parse(time) - nowMs > CLASS_INPUT.farHours * 60 * MINUTE_MS
 
 interface Span {
   readonly openedAt: string
@@ -74,9 +80,9 @@ export function moreTime(
 }
 
 /** The change that ends a pause. Outside the daily hours, labs then run for a while. */
-export const continueNow = (nowMs: number): DaysChange => ({
+export const continueNow = ({ hours }: DaysChange, nowMs: number): DaysChange => ({
   pausedUntil: null,
-  overtimeUntil: minutesAfter(nowMs, CLASS_INPUT.overtimeMinutes),
+  ...(hours && { overtimeUntil: minutesAfter(nowMs, CLASS_INPUT.overtimeMinutes) }),
 })
 
 export const minutesAfter = (fromMs: number, minutes: number): string =>

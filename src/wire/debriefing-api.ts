@@ -143,7 +143,7 @@ export interface TaskCell {
   readonly id: string
   /** `tried`: there was an attempt, a hint or a wrong way. */
   readonly status: 'passed' | 'tried' | 'open'
-  /** Time from the pass before, or from the start, to the first pass of this task, without pauses. */
+  /** Time from the pass before, or from the start, to the first pass of this task, without pauses. Null in an exam. */
   readonly seconds: number | null
   /** Checks that the learner asked for, and answers. */
   readonly attempts: number

@@ -2,9 +2,9 @@
 import { counted } from '../lib/words.ts'
 import type { LearnerRow, TaskCell } from './debriefing-api.ts'
 
-/** `passed in 3:05`, with minutes and seconds; `not passed`; `not tried`. */
+/** `passed in 3:05`, with minutes and seconds. Without a time, it is the status as the spreadsheet has it. */
 export function statusWords({ status, seconds }: TaskCell): string {
-  if (seconds === null) return status === 'tried' ? 'not passed' : 'not tried'
+  if (seconds === null) return status
   return `passed in ${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`
 }
 

@@ -2,6 +2,7 @@
 import { randomUUID } from 'node:crypto'
 import { HalabError } from '../../lib/errors.ts'
 import type { ClassChange, OpenRequest } from '../../wire/class-api.ts'
+import { plannedEnd } from '../../wire/days-api.ts'
 import type { Person } from '../people/person.ts'
 import { withLesson } from './agenda/place.ts'
 import type { ClassBook } from './book.ts'
@@ -54,15 +55,14 @@ export function createClassroom(
 
   return {
     open({ title, endsAt, seats, lessons = [], forgetAt, hours }) {
-      const end = endsAt ?? null
+      const times = { openedAt: at(), endsAt: endsAt ?? null }
       const record: ClassRecord = {
         id: randomUUID(),
         title,
         code: newCode(),
-        openedAt: at(),
-        endsAt: end,
+        ...times,
         closedAt: null,
-        forgetAt: forgetAt ?? daysAfter(end ?? at()),
+        forgetAt: forgetAt ?? daysAfter(closingOf(times)),
         seatLimit: seats ?? CLASS_LIMITS.defaultSeats,
         isLocked: false,
         lesson: lessons[0] ?? null,
@@ -78,13 +78,14 @@ export function createClassroom(
       const { seats, ...fields } = change
       if (fields.forgetAt === null && !record.isLms)
         throw new HalabError('bad-input', 'This class needs a day on which its data is deleted')
-      // The day of deletion moves with the end, unless the instructor has chosen it.
-      const follows =
-        !record.isLms && record.forgetAt === daysAfter(record.endsAt ?? record.openedAt)
+      // The day of deletion moves with the end, unless the instructor has chosen it. Without an end, earlier releases
+      // counted from the opening.
+      const usual = [closingOf(record), record.endsAt ?? record.openedAt].map(daysAfter)
+      const follows = !record.isLms && usual.includes(record.forgetAt ?? '')
       const endsAt = endAfter(record, change, now().getTime())
       // An earlier end must not have the class deleted before its assignments are graded.
-      const needed = [endsAt ?? '', lastDeadline(record.id) ?? ''].sort().at(-1)
-      const forgetAt = follows && endsAt && needed ? daysAfter(needed) : record.forgetAt
+      const needed = [closingOf({ ...record, endsAt }), lastDeadline(record.id) ?? ''].sort().at(-1)
+      const forgetAt = follows && needed ? daysAfter(needed) : record.forgetAt
       // More time opens a closed class again.
       const isReopened = fields.endsAt !== undefined && record.closedAt !== null
       // A pause is for everybody, also for those who had got more time for today.
@@ -168,6 +169,9 @@ export function createClassroom(
     },
   }
 }
+
+const closingOf = (times: Pick<ClassRecord, 'openedAt' | 'endsAt'>): string =>
+  plannedEnd(times) ?? times.openedAt
 
 const daysAfter = (end: string): string =>
   new Date(Date.parse(end) + CLASS_LIMITS.keepDays * DAY_MS).toISOString()

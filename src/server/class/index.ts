@@ -141,6 +141,7 @@ export function createClassParts(options: ClassOptions): ClassParts {
       classes,
       sharing,
       isWithheld: calendar.isExamLab,
+      isAttempt: calendar.isAttempt,
     }),
     ownMachines: createOwnMachines(classes),
     teams,

@@ -40,7 +40,12 @@ function room(minutes = 10) {
     activity,
     consents: createConsents(),
     course: [],
-    calendar: { isExamLab: () => false, hasExam: () => false, lastDeadline: () => undefined },
+    calendar: {
+      isExamLab: () => false,
+      isAttempt: () => false,
+      hasExam: () => false,
+      lastDeadline: () => undefined,
+    },
     progressIn: () => () => ({ lesson: null, labs: [] }),
     socketsOf: () => 1,
     labsOf: () => ({ ready: {}, starting: 0, waiting: 0, trouble: null }),

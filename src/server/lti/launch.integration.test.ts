@@ -203,3 +203,24 @@ test('halab does not connect to a private address unless the owner has allowed i
   // Only the browser has been there.
   expect(lms.received.map(({ path }) => path.split('?')[0])).toEqual(['/auth'])
 })
+
+test('a launch makes the browser forget the seats that it has kept in other classes', async () => {
+  const { fixture, launch, owner } = await startSchool()
+  const jar = new Map<string, string>()
+  const cookies = () => [...jar.values()].join('; ')
+  const keep = ({ headers }: { readonly headers: { readonly 'set-cookie'?: string[] } }) => {
+    for (const [pair = ''] of (headers['set-cookie'] ?? []).map((each) => each.split(';')))
+      jar.set(pair.split('=')[0] ?? '', pair)
+  }
+  const seats = async () => (await fixture.api(cookies(), 'GET', '/api/join')).json['seats']
+  for (const title of ['Spring', 'Autumn']) {
+    const { json } = await fixture.api(owner, 'POST', '/api/class/open', {
+      title,
+      sharedUser: true,
+    })
+    keep(await fixture.api(cookies(), 'POST', '/api/join', { code: json['code'], name: 'Sam' }))
+  }
+  expect(await seats()).toMatchObject([{ title: 'Autumn' }, { title: 'Spring' }])
+  keep(await launch())
+  expect(await seats()).toMatchObject([{ title: 'Distributed systems', isCurrent: true }])
+})

@@ -3,10 +3,10 @@
  * letters on white. The lower edge stays empty, because people in the back rows cannot see it.
  */
 import type { ClassState } from '../../wire/class-api.ts'
-import { clockWords, minutesUntil, spanWords } from '../../lib/words.ts'
 import { button, el, setText } from '../elements/dom.ts'
 import type { CourseOutline } from '../progress/outline.ts'
 import { countdown } from '../seat/countdown.ts'
+import { projectedTime } from './days/time-words.ts'
 import { joinNote } from './lan/join-note.ts'
 import { qrCode } from './qr-code.ts'
 import { doneWithLesson, lessonTitle, waitingForHelp } from './seats.ts'
@@ -68,16 +68,15 @@ export function projector(course: CourseOutline): Projector {
       ),
     ),
     show(state) {
-      const { joinUrl, seats, endsAt, closedAt, isLocked, continuesAt, pausesAt } = state
-      const now = Date.now()
+      const { joinUrl, seats, closedAt, isLocked } = state
       setText(title, state.title)
       setText(lesson, lessonTitle(course, state.lesson) || 'We begin soon')
       timer.show(state.timer)
       const done = doneWithLesson(state, course)
       setText(facts.done, done === null ? '–' : `${done} of ${seats.length}`)
       facts.done.parentElement?.toggleAttribute('hidden', done === null)
-      const time = continuesAt ? clockWords(continuesAt, now) : timeWords(pausesAt ?? endsAt, now)
-      setText(timeName, continuesAt ? 'The class continues' : 'Time left')
+      const [name, time] = projectedTime(state, Date.now()) ?? ['', '']
+      setText(timeName, name)
       setText(facts.time, time)
       facts.time.parentElement?.toggleAttribute('hidden', time === '')
       setText(facts.queue, String(waitingForHelp(seats).length))
@@ -94,10 +93,4 @@ export function projector(course: CourseOutline): Projector {
       picture.replaceChildren(qrCode(joinUrl, `QR code of the address ${joinUrl}`))
     },
   }
-}
-
-/** The time until the end, and the end itself. */
-function timeWords(endsAt: string | null, nowMs: number): string {
-  if (endsAt === null) return ''
-  return `${spanWords(minutesUntil(endsAt, nowMs))}, until ${clockWords(endsAt, nowMs)}`
 }

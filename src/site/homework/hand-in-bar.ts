@@ -72,7 +72,8 @@ export function handInBar(): HTMLElement {
         endsAt ? `Exam: ${leftWords(endsAt, nowMs)}.` : 'Your time begins when the lab is usable.',
       )
     else setText(time, timeWords({ ...assignment, dueAt: assignment.standing.dueAt }, nowMs))
-    setText(status, run.exam ? '' : labWords(assignment, standing, nowMs))
+    if (homework.ariaDisabled) setText(status, 'Checking your lab and handing it in…')
+    else setText(status, run.exam ? '' : labWords(assignment, standing, nowMs))
     homework.hidden = run.exam !== undefined || !hasTime(assignment, nowMs)
     exam.hidden = run.exam === undefined
   }
@@ -83,6 +84,7 @@ export function handInBar(): HTMLElement {
     if (!found || homework.ariaDisabled) return
     homework.ariaDisabled = 'true'
     setText(trouble, '')
+    render()
     try {
       all = await handIn(found.assignment.id, found.run.lab)
       if (found.run.exam) location.assign('/assignments/')

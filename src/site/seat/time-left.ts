@@ -15,13 +15,16 @@ export interface TimeLeft {
 
 /** Null if the class has no end. */
 export function timeLeft(time: ClassTime, nowMs: number): TimeLeft | null {
-  const { endsAt, closedAt, continuesAt, pausesAt } = time
+  const { endsAt, closedAt, continuesAt, pausesAt, meetsUntil } = time
   if (continuesAt)
     return { words: `Paused until ${clockWords(continuesAt, nowMs)}`, isShort: false, pause: 'now' }
   if (pausesAt) {
     const left = minutesUntil(pausesAt, nowMs)
     return { words: `${spanWords(left)} left today`, isShort: left <= WARN_MINUTES, pause: 'next' }
   }
+  // No lab is paused at this time, so there is nothing to warn of.
+  if (meetsUntil)
+    return { words: `${spanWords(minutesUntil(meetsUntil, nowMs))} left today`, isShort: false }
   if (endsAt === null && closedAt === null) return null
   const minutes = endsAt === null || closedAt !== null ? 0 : minutesUntil(endsAt, nowMs)
   if (minutes === 0) return { words: 'The class has ended', isShort: true }

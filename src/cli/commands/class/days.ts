@@ -29,7 +29,7 @@ export async function changeDays(
 /** Throws `no-change` if the class is not paused. */
 export async function continueClass(id: string | undefined, io: Io): Promise<number> {
   const state = await (await connectClass(id)).state()
-  if (state.continuesAt) return changeDays(state.id, continueNow(Date.now()), io)
+  if (state.continuesAt) return changeDays(state.id, continueNow(state, Date.now()), io)
   throw new HalabError('no-change', `The class “${oneLine(state.title)}” is not paused`, {
     hint: `It is ${lasts(state)}. \`halab class extend MINUTES --class ${state.code}\` gives more time.`,
   })

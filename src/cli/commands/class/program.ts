@@ -29,7 +29,7 @@ Examples:
 
 const CLASS_OPEN_HELP = `
 At the end, labs are paused. \`halab class extend MINUTES\` gives more time, and the labs continue. All
-data is deleted 14 days after the end, or without --ends after the opening. The class begins with
+data is deleted 14 days after the end. Without --ends, the class ends after a day. It begins with
 the first of its lessons.`
 
 const CLASS_LABS_HELP = `

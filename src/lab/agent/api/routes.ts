@@ -63,6 +63,11 @@ export const routes: readonly Route[] = [
     requireTime(lab)
     return lab.grading.check(tasks)
   }),
+  route('POST', '/v1/grade', HOST, async ({ lab, view }) => {
+    await lab.awake()
+    requireTime(lab)
+    return view.results(await lab.grading.evaluate())
+  }),
   route('POST', `/v1/tasks/${ID}/hint`, BOTH, ({ lab, view, params: [task = ''] }) => {
     view.refuseInExam('it has no hints')
     return lab.grading.hint(task)

@@ -26,7 +26,7 @@ export function dayOf(record: ClassRecord, nowMs: number): ClassDay {
   }
   const runsMs = morningOf(pausedMs < endMs ? Math.max(pausedMs, nowMs) : nowMs)
   if (runsMs > nowMs) return { continuesAt: iso(runsMs) }
-  if (!hours) return {}
+  if (!hours) return overtimeMs > nowMs && overtimeMs < endMs ? { meetsUntil: iso(overtimeMs) } : {}
   const evening = eveningOf(hours, Math.max(nowMs, overtimeMs))
   return morningOf(evening) > evening ? { pausesAt: iso(evening) } : {}
 }

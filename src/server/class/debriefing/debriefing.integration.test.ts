@@ -143,7 +143,7 @@ test('instructors get a table of learners by tasks, and a spreadsheet without fo
   const owner = cookies.get('owner') ?? ''
   const { text } = await fixture.api(owner, 'GET', '/api/class/tasks?format=csv')
   expect(text).toContain(
-    `3,'=Cleopatra,${LAB},kill-scheduler,tried,,0,0,Stopped a standby instead of the leader,,,,yes\r\n`,
+    `3,'=Cleopatra,${LAB},kill-scheduler,tried,,0,0,Stopped a standby instead of the leader,,,,yes,"Failover, measured",`,
   )
 })
 
@@ -163,6 +163,7 @@ test('a withheld lab shows nothing, and a shared run counts once', async () => {
     labOwners: createLabOwners(store, {} as Runs, warn),
     progressOf: (person) => createProgressBook(store, person),
     isWithheld: () => isExam,
+    isAttempt: () => false,
     sharing: {
       teamOf: () => ({ number: 1, members: [annika, benedikt] }),
       peopleOf: ({ name }) => (name === 'run-a' ? [annika.id, benedikt.id] : []),

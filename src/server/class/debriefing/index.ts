@@ -23,7 +23,7 @@ export interface Debriefing extends DebriefingSources, AsyncDisposable {
   exported(classId: string): Promise<DebriefingFile>
 }
 
-type Given = 'classes' | 'course' | 'progressOf' | 'isWithheld' | 'sharing'
+type Given = 'classes' | 'course' | 'progressOf' | 'isWithheld' | 'isAttempt' | 'sharing'
 interface DebriefingOptions extends Pick<DebriefingSources, Given> {
   readonly root: string
   readonly store: Store
@@ -59,6 +59,7 @@ export function createDebriefing(options: DebriefingOptions): Debriefing {
     course,
     progressOf,
     isWithheld,
+    isAttempt: options.isAttempt,
     sharing,
     runs,
     findClips: createClips(warn),

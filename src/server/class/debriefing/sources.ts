@@ -2,6 +2,7 @@
 import type { CourseLesson } from '../../pool/course.ts'
 import type { ProgressBook } from '../../store/progress.ts'
 import type { ClassBook } from '../book.ts'
+import type { Calendar } from '../homework/calendar.ts'
 import type { Sharing } from '../teams/sharing.ts'
 import type { FindClips } from './clips.ts'
 import type { RunBook } from './run-book.ts'
@@ -17,6 +18,7 @@ export interface DebriefingSources {
    * shows the lab or its predictions, and learners see no times to offer. The instructors' table still has the lab.
    */
   readonly isWithheld: (classId: string, lab: string) => boolean
+  readonly isAttempt: Calendar['isAttempt']
   readonly sharing: Pick<Sharing, 'teamOf' | 'peopleOf'>
   readonly progressOf: (person: string) => ProgressBook
   /** These labs in the order of the course, each once. Those that do not exist or are broken are left out. */

@@ -34,15 +34,19 @@ export async function taskTable(
     learners.map(({ seat, name, progress, checked, own }): LearnerRow => {
       const isOfLab = (each: { readonly lab: string }) => each.lab === lab.id
       const best = progress.labs.find(isOfLab)
-      const digests = own.filter(isOfLab).map(({ digest }) => digest)
-      const tasks = digests.flatMap((digest) => digest.tasks)
+      const ofLab = own.filter(isOfLab)
+      const tasks = ofLab.flatMap((run) => {
+        // An exam writes all its verdicts at the end, so their times say nothing.
+        const isTimed = !sources.isAttempt(classId, run)
+        return run.digest.tasks.map((task) => ({ ...task, isTimed }))
+      })
       return {
         seat,
         name,
         points: best ? { score: best.score, max: best.max } : null,
         selfReported: (best?.score ?? 0) > (checked.find(isOfLab)?.score ?? 0),
         solutionOpened: progress.solutions.some(isOfLab),
-        tasks: digests.length > 0 ? lab.tasks.map(({ id }) => cellOf(lab, id, tasks)) : null,
+        tasks: ofLab.length > 0 ? lab.tasks.map(({ id }) => cellOf(lab, id, tasks)) : null,
       }
     })
   const labs = await labsWith(used)
@@ -57,32 +61,35 @@ export async function taskTable(
 }
 
 /** `all` has the tasks of all the learner's runs of the lab, oldest first. */
-function cellOf(lab: KnownLab, id: string, all: readonly TaskDigest[]): TaskCell {
+function cellOf(
+  lab: KnownLab,
+  id: string,
+  all: readonly (TaskDigest & { isTimed: boolean })[],
+): TaskCell {
   const own = all.filter((task) => task.id === id)
   const sum = (key: 'attempts' | 'hints') => own.reduce((total, task) => total + task[key], 0)
   const [attempts, hints] = [sum('attempts'), sum('hints')]
   const wrongWays = [...new Set(own.flatMap((task) => lab.wrongWaysIn(task)))]
-  const [seconds = null] = own.flatMap(({ tookMs }) =>
-    tookMs === null ? [] : Math.round(tookMs / 1000),
-  )
+  const pass = own.find(({ tookMs }) => tookMs !== null)
+  const seconds = pass?.isTimed ? Math.round((pass.tookMs ?? 0) / 1000) : null
   const unpassed = attempts + hints + wrongWays.length > 0 ? 'tried' : 'open'
-  return { id, status: seconds === null ? unpassed : 'passed', seconds, attempts, hints, wrongWays }
+  return { id, status: pass ? 'passed' : unpassed, seconds, attempts, hints, wrongWays }
 }
 
 const HEADER = [
   ...['Seat', 'Name', 'Lab', 'Task', 'Status', 'Seconds', 'Attempts', 'Hints', 'Wrong ways'],
-  ...['Lab points', 'Lab maximum', 'Results', 'Solution opened'],
+  ...['Lab points', 'Lab maximum', 'Results', 'Solution opened', 'Lab title', 'Task title'],
 ]
 
 /** One line for each learner and task. What is not known is empty. */
 export function tasksCsv({ labs }: TaskTable): string {
-  const lines = labs.flatMap(({ id, tasks, learners }) =>
+  const lines = labs.flatMap(({ id, title, tasks, learners }) =>
     learners.flatMap(({ seat, name, points, selfReported, solutionOpened, tasks: cells }) => {
       const results = selfReported ? 'self-reported' : 'checked'
       const ofLab = points ? [points.score, points.max, results] : ['', '', '']
       return tasks.map((task, index): Cell[] => [
         ...[seat, name, id, task.id, ...columnsOf(cells?.[index])],
-        ...[...ofLab, solutionOpened ? 'yes' : 'no'],
+        ...[...ofLab, solutionOpened ? 'yes' : 'no', title, task.title],
       ])
     }),
   )

@@ -2,6 +2,7 @@
 import { loadLab, requireEngine } from '../../../grading/labs/load.ts'
 import { HalabError } from '../../../lib/errors.ts'
 import { clockWords } from '../../../lib/words.ts'
+import { isFar } from '../../../wire/days-api.ts'
 import type {
   AssignedLab,
   Assignment,
@@ -74,7 +75,10 @@ export function createAssigning(sources: Sources): Assigning {
     if (lasts && closedAt === null) return
     const leastMs = endsAt === null ? now() + DAY_MS : Date.parse(endsAt)
     const end = iso(Math.max(endMs + lateMs, leastMs))
-    classroom.change(record, { endsAt: end }, by)
+    // The people in the room still need to know how long today's meeting lasts.
+    const isMeeting = endsAt !== null && closedAt === null && !record.hours && !isFar(endsAt, now())
+    const today = isMeeting && isFar(end, now()) && { overtimeUntil: endsAt }
+    classroom.change(record, { endsAt: end, ...today }, by)
     const { forgetAt = null } = classes.find(classId) ?? {}
     if (forgetAt === null || forgetAt > end) return
     // The day of deletion moves with the end, unless the instructor has chosen it.
@@ -176,11 +180,13 @@ function requireWorkKept({ assignment: before, work }: Ledger, { labs, exam }: A
       'Learners have begun, so the exam cannot be turned on or off',
       { hint },
     )
-  const lost = work.find(({ lab }) => !labs.some((each) => each.lab === lab))
+  const lost = before.labs.find(
+    ({ lab }) => work.some((each) => each.lab === lab) && !labs.some((each) => each.lab === lab),
+  )
   if (lost)
     throw new HalabError(
       'has-work',
-      `Learners have worked on the lab ${lost.lab}, so it must stay`,
+      `Learners have worked on the lab “${lost.title}”, so it must stay`,
       { hint },
     )
 }

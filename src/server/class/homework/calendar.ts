@@ -1,5 +1,6 @@
 /** What the other parts of a class need to know about its assignments. */
 import type { Ledger } from '../../../wire/homework-api.ts'
+import type { Lab } from '../../people/lab-owners.ts'
 import type { HomeworkBook } from './book.ts'
 import { assignedLabs } from './results.ts'
 import { iso, lastDueMs, openExams } from './rules.ts'
@@ -10,6 +11,8 @@ export type IsExamLab = (classId: string, lab: string) => boolean
 export interface Calendar {
   /** Teams do not share such a lab, and the debriefing does not show it. */
   readonly isExamLab: IsExamLab
+  /** Whether this run was an attempt at an exam. */
+  readonly isAttempt: (classId: string, run: Lab) => boolean
   /** During an exam, labs run in spite of a night or a pause. */
   readonly hasExam: (classId: string) => boolean
   /** The last deadline of any learner; undefined if all have passed. */
@@ -28,6 +31,11 @@ export function createCalendar(book: HomeworkBook, now: () => number): Calendar 
   const examsOf = (classId: string) => openExams(ledgersOf(classId), now())
   return {
     isExamLab: (classId, lab) => assignedLabs(examsOf(classId)).includes(lab),
+    isAttempt: (classId, { name, startedAt }) =>
+      ledgersOf(classId).some(
+        ({ assignment, work }) =>
+          assignment.exam && work.some((each) => each.run === name && each.startedAt === startedAt),
+      ),
     hasExam: (classId) => examsOf(classId).length > 0,
     lastDeadline(classId) {
       const lastMs = Math.max(0, ...ledgersOf(classId).map(lastDueMs))

@@ -9,11 +9,14 @@ import { gradedLabs } from '../../../lab/agent/testing/graded-labs.ts'
 import { checkoutDir } from '../../../lib/paths.ts'
 import { retry } from '../../../lib/polling.ts'
 import type { ClassFile, ClassState } from '../../../wire/class-api.ts'
+import type { TaskTable } from '../../../wire/debriefing-api.ts'
 import type { GradebookFile } from '../../../wire/gradebook.ts'
 import type { FollowedAssignment, SeatAssignments } from '../../../wire/homework-api.ts'
 import type { RunSummary } from '../../../wire/lab.ts'
+import type { Results } from '../../../wire/results.ts'
 import { type Fixture, knock, startFixture } from '../../fakes.ts'
 import { startSchool } from '../../lti/testing/school.ts'
+import { writeArchive } from '../debriefing/testing.ts'
 import { openClass } from '../testing.ts'
 import { DAY_MS, iso, MINUTE_MS } from './rules.ts'
 
@@ -321,4 +324,52 @@ test('a learning platform gets the grade of an exam with its feedback, and only 
   expect(lms.scores.at(-1)?.comment).toMatch(
     /^1 of 3 points\. .*You did not answer this question\./,
   )
+})
+
+test('a hand-in grades the lab, and is no attempt at its tasks', async () => {
+  const { labs, owner, ann } = await startClass()
+  await owner.post('/class/assignments', { title: 'Week 1', labs: ['tour'], dueAt: inMinutes(60) })
+  const { name } = await ann.post<RunSummary>('/runs', TOUR)
+  const { log, inTerminal } = labs.named(name)
+  // No grading has seen this answer yet.
+  log.append({ kind: 'answer', task: 'find-leader', value: 'cp-2' })
+  await ann.post('/seat/assignments/1/hand-in', TOUR)
+  expect((await ann.standing())?.grade?.score).toBe(1)
+  const { tasks } = await inTerminal.get<Results>('/v1/results')
+  expect(tasks.map(({ attempts }) => attempts)).toEqual([0, 0, 0])
+})
+
+test('homework makes a class longer, and today’s meeting keeps its end', async () => {
+  const { owner, ann } = await startClass()
+  const [today, dueAt, later] = [inMinutes(90), inMinutes(7 * 24 * 60), inMinutes(105)]
+  await owner.post('/class/change', { endsAt: today })
+  await owner.post('/class/assignments', { title: 'Week 1', labs: ['tour'], dueAt })
+  expect(await owner.get('/class')).toMatchObject({ endsAt: dueAt, meetsUntil: today })
+  await owner.post('/class/change', { overtimeUntil: later })
+  expect(await ann.get('/seat')).toMatchObject({ endsAt: dueAt, meetsUntil: later })
+})
+
+test('a class without an end is deleted 14 days after the day on which it closes', async () => {
+  const { owner } = await startClass()
+  const daysKept = ({ forgetAt, openedAt }: ClassState) =>
+    (Date.parse(forgetAt ?? '') - Date.parse(openedAt)) / DAY_MS
+  expect(daysKept(await owner.get('/class'))).toBe(15)
+  expect(daysKept(await owner.post('/class/change', { endsAt: inMinutes(60) }))).toBeLessThan(14.1)
+  expect(daysKept(await owner.post('/class/change', { endsAt: null }))).toBe(15)
+})
+
+test('the table of tasks has the passes of an exam, but no times', async () => {
+  const { labs, state, owner, ann } = await startClass()
+  await owner.post('/class/assignments', { ...EXAM, dueAt: inMinutes(60) })
+  await ann.post('/seat/assignments/1/start', TOUR)
+  const [run] = await labs.runs.list()
+  if (!run) throw new Error('The attempt has no lab')
+  await ann.post('/seat/assignments/1/hand-in', TOUR)
+  const verdict = { task: 'find-leader', status: 'pass', code: 'ok', message: '' }
+  writeArchive(state, run, [
+    { kind: 'lab', state: 'ready', ms: 0 },
+    { kind: 'verdict', ms: 1_800_000, ...verdict },
+  ])
+  const [lab] = (await owner.get<TaskTable>('/class/tasks')).labs
+  expect(lab?.learners[0]?.tasks?.[0]).toMatchObject({ status: 'passed', seconds: null })
 })

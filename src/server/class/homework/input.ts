@@ -31,6 +31,7 @@ export const EXTENSION = extension.extend({ seat: SEAT })
 export const WORK = z.strictObject({ lab: LAB })
 
 const status = z.enum(['pass', 'fail', 'error'])
+const isWithinMax = (task: { points: number; max: number }) => task.points <= task.max
 
 /** The part of a lab's results that is handed in. */
 export const RESULTS = z.object({
@@ -39,7 +40,7 @@ export const RESULTS = z.object({
     .array(
       z
         .object({ id: text, status, code: text, message: z.string(), points, max: points })
-        .refine((task) => task.points <= task.max),
+        .refine(isWithinMax),
     )
     .max(HOMEWORK_LIMITS.tasks),
 })
@@ -53,7 +54,9 @@ const work = z.strictObject({
   beganAt: time.nullable(),
   handedInAt: time.nullable(),
   tasks: z
-    .array(z.strictObject({ title: text, status, points, max: points, words: text }))
+    .array(
+      z.strictObject({ title: text, status, points, max: points, words: text }).refine(isWithinMax),
+    )
     .max(HOMEWORK_LIMITS.tasks),
 })
 

@@ -12,7 +12,7 @@ type Verdicts = Pick<Work, 'seed' | 'tasks'>
 export interface VerdictReader {
   /** The verdicts of the last automatic check. */
   last(agent: AgentClient, lab: string): Promise<Verdicts>
-  /** Checks all tasks now. A lab that is paused, or whose time is over, gives its last verdicts. */
+  /** Grades all tasks now, which is no attempt. A lab that is paused, out of time, or of an older release gives its last verdicts. */
   fresh(agent: AgentClient, lab: string): Promise<Verdicts>
 }
 
@@ -46,7 +46,7 @@ export function createVerdictReader(root: string): VerdictReader {
   return {
     last: async (agent, lab) => worded(await last(agent), lab),
     async fresh(agent, lab) {
-      const checked = agent.post('/v1/check', {}, AbortSignal.timeout(HOMEWORK_LIMITS.checkMs))
+      const checked = agent.post('/v1/grade', {}, AbortSignal.timeout(HOMEWORK_LIMITS.checkMs))
       return worded(await checked.catch(() => last(agent)), lab)
     },
   }

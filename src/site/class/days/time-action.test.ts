@@ -10,7 +10,12 @@ test.each([
   ['has daily hours', { endsAt: at(12, '17:00'), pausesAt: at(10, '17:00') }, 'minutes'],
   ['is paused', { endsAt: at(12, '17:00'), continuesAt: at(11, '09:00') }, 'continue'],
   ['ends in two days', { endsAt: at(12, '17:00') }, 'pause'],
-  ['has no end', { endsAt: null }, 'pause'],
+  ['has no end', { endsAt: null }, 'end'],
+  [
+    'meets today, and has homework',
+    { endsAt: at(31, '17:00'), meetsUntil: at(10, '17:00') },
+    'minutes',
+  ],
   ['lasts weeks', { endsAt: at(31, '17:00') }, 'day'],
   ['is a course without an end', { endsAt: null, isLms: true as const }, null],
 ])('the first button of a class that %s', (_, state, action) => {

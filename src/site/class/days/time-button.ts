@@ -1,9 +1,10 @@
-/** The first button of the class page: it gives more time, pauses the class, or continues it. */
+/** The first button of the class page: it gives more time, sets an end, pauses the class, or continues it. */
 import type { ClassState } from '../../../wire/class-api.ts'
-import { continueNow, moreTime } from '../../../wire/days-api.ts'
+import { continueNow, minutesAfter, moreTime } from '../../../wire/days-api.ts'
 import { button, setText } from '../../elements/dom.ts'
 import type { Desk } from '../desk.ts'
 import { EXTRA_MINUTES } from '../seat-menu.ts'
+import { openEndDialog } from './end-dialog.ts'
 import { openPauseDialog } from './pause-dialog.ts'
 import { timeAction, type TimeAction } from './time-action.ts'
 
@@ -15,9 +16,13 @@ interface TimeButton {
 export function timeButton(desk: Desk): TimeButton {
   const send = (change: object | null) => desk.run(() => desk.change('/change', change ?? {}))
   // Two instructors who press the button at the same time send the same end, so the class gets the time only once.
-  const extend = (minutes: number) => () => send(moreTime(desk.state(), minutes, Date.now()))
+  const extend = (minutes: number) => () => {
+    const state = desk.state()
+    if (!state.meetsUntil) return send(moreTime(state, minutes, Date.now()))
+    send({ overtimeUntil: minutesAfter(Date.parse(state.meetsUntil), minutes) })
+  }
   const deeds: Readonly<Record<TimeAction, readonly [label: string, title: string, () => void]>> = {
-    continue: ['Continue now', 'End the pause', () => send(continueNow(Date.now()))],
+    continue: ['Continue now', 'End the pause', () => send(continueNow(desk.state(), Date.now()))],
     minutes: [
       `+${EXTRA_MINUTES} min`,
       `${EXTRA_MINUTES} more minutes for everyone`,
@@ -25,6 +30,7 @@ export function timeButton(desk: Desk): TimeButton {
     ],
     day: ['+1 day', 'One more day for everyone', extend(24 * 60)],
     pause: ['Pause until…', 'Pause the learners’ labs', () => openPauseDialog(desk)],
+    end: ['Set an end…', 'Show everyone the time left', () => openEndDialog(desk)],
   }
   let action: TimeAction | null = null
   const element = button('', 'btn', () => action && deeds[action][2]())

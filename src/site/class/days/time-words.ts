@@ -1,7 +1,7 @@
-/** Where a class is in its time, in a few words for its staff. */
-import { clockWords } from '../../../lib/words.ts'
-import type { ClassListing } from '../../../wire/class-api.ts'
-import { plannedEnd } from '../../../wire/days-api.ts'
+/** Where a class is in its time, in a few words for its staff and for the projector. */
+import { clockWords, minutesUntil, spanWords } from '../../../lib/words.ts'
+import type { ClassListing, ClassTime } from '../../../wire/class-api.ts'
+import { isFar, plannedEnd } from '../../../wire/days-api.ts'
 import { timeLeft } from '../../seat/time-left.ts'
 
 export function classTimeWords(state: Omit<ClassListing, 'learners'>, nowMs: number): string {
@@ -9,5 +9,22 @@ export function classTimeWords(state: Omit<ClassListing, 'learners'>, nowMs: num
   if (left?.pause === 'now') return left.words
   const end = state.pausesAt ?? plannedEnd(state)
   if (end === null) return 'no end set'
-  return left ? `${left.words} (${clockWords(end, nowMs)})` : `closes ${clockWords(end, nowMs)}`
+  const until = `open until ${clockWords(end, nowMs)}`
+  if (left && state.meetsUntil)
+    return `${left.words} (${clockWords(state.meetsUntil, nowMs)}), ${until}`
+  if (!left || (!state.pausesAt && isFar(end, nowMs))) return until
+  return `${left.words} (${clockWords(end, nowMs)})`
+}
+
+/** Null if there is no time to show. The projector counts down only a time of today. */
+export function projectedTime(
+  time: ClassTime,
+  nowMs: number,
+): readonly [name: string, words: string] | null {
+  const { continuesAt, pausesAt, meetsUntil, endsAt, closedAt } = time
+  if (continuesAt) return ['The class continues', clockWords(continuesAt, nowMs)]
+  const end = pausesAt ?? meetsUntil ?? endsAt
+  if (end === null || closedAt !== null) return null
+  if (isFar(end, nowMs)) return ['Labs are open until', clockWords(end, nowMs)]
+  return ['Time left', `${spanWords(minutesUntil(end, nowMs))}, until ${clockWords(end, nowMs)}`]
 }

@@ -15,7 +15,7 @@ import type { Desk } from '../desk.ts'
 adoptStyles(css)
 
 const NOTE =
-  'A time counts from the task that was passed before, or from the start of the lab, without pauses. Attempts are answers, and checks that the learner asked for.'
+  'A task that has not passed is “tried” after an attempt, a hint or a wrong way, and otherwise “open”. Attempts are answers, and checks that the learner asked for. A time counts from the task that was passed before, or from the start of the lab, without pauses. Exams have no times.'
 
 export function tasksView(desk: Desk, signal: AbortSignal): HTMLElement {
   const { id, title, lesson } = desk.state()
@@ -74,7 +74,9 @@ function tableOf({ title, tasks, learners }: LabTable): HTMLElement {
 function rowOf(row: LearnerRow, tasks: number): HTMLElement {
   const none = row.selfReported
     ? 'Times, attempts and hints are known only for labs on this server.'
-    : 'No run on this server'
+    : row.points
+      ? 'The points are from a former team’s run, or from a run that is not on this server.'
+      : 'No run on this server'
   return el(
     'tr',
     {},

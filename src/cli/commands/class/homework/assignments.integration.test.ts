@@ -27,6 +27,12 @@ test('an assignment is created, changed, extended, shown and deleted', async () 
   expect((await run('change 1 --attempts 2')).stdout).toContain('Exam: 2 attempts of 45 min')
   expect((await run('extend 1 --seat 1 --minutes 15')).stdout).toBe('Ann (seat 1): 15 min more\n')
   expect((await run('show 1')).stdout).toMatch(/^1 +Ann +not handed in +15 min more$/m)
+  // A second extension keeps what it does not name, and one with only a seat removes all of it.
+  const extend = async (words: string) => (await run(`extend 1 --seat 1${words}`)).stdout
+  expect(await extend(' --attempts 1')).toBe('Ann (seat 1): 15 min more, 1 more attempt\n')
+  expect(await extend(' --due +96h')).toMatch(/: until .*, 15 min more, 1 more attempt\n$/)
+  expect(await extend(' --minutes 30')).toMatch(/: until .*, 30 min more, 1 more attempt\n$/)
+  expect(await extend('')).toBe('Ann (seat 1): the same time as the others\n')
   expect((await run('ls')).stdout).toMatch(/^1 +Week +exam +tour +0 /m)
   expect((await run('change 1 --no-exam')).stdout).toContain('Late work is refused.')
   expect(await run('rm 1')).toMatchObject({ status: 2 })
