@@ -2,6 +2,7 @@
 import { randomUUID } from 'node:crypto'
 import type { IncomingMessage } from 'node:http'
 import { HalabError } from '../lib/errors.ts'
+import { iso } from '../lib/time.ts'
 import { SERVER_LIMITS } from './limits.ts'
 import { peerUid } from './peer.ts'
 import { digest, matches, newSecret } from './secrets.ts'
@@ -68,7 +69,6 @@ export function createSessions(
   const save = (key: string, { id, person, expiresAt }: Row) =>
     attempt(() =>
       store.change((database) => {
-        const iso = (time: number) => new Date(time).toISOString()
         database.prepare('DELETE FROM sessions WHERE expires_at < ?').run(iso(now()))
         database
           .prepare(

@@ -1,6 +1,7 @@
 /** What instructors, helpers and learners do in a class. Everything that concerns others is written to its log. */
 import { randomUUID } from 'node:crypto'
 import { HalabError } from '../../lib/errors.ts'
+import { DAY_MS } from '../../lib/time.ts'
 import type { ClassChange, OpenRequest } from '../../wire/class-api.ts'
 import { plannedEnd } from '../../wire/days-api.ts'
 import type { Person } from '../people/person.ts'
@@ -14,8 +15,6 @@ import type { Calendar } from './homework/calendar.ts'
 import { CLASS_LIMITS } from './limits.ts'
 import type { ClassRecord, Member } from './records.ts'
 import { endOf } from './state.ts'
-
-const DAY_MS = 86_400_000
 
 export interface Classroom {
   /** Opens a class, also beside others. Throws `bad-days`. */

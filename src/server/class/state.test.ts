@@ -1,5 +1,6 @@
 /** Who is stuck, on which task, and why. */
 import { expect, test } from 'vitest'
+import { MINUTE_MS } from '../../lib/time.ts'
 import type { ReportedTask } from '../../wire/class-api.ts'
 import type { TaskResult } from '../../wire/results.ts'
 import { resultsOf, RUN } from '../fakes.ts'
@@ -14,7 +15,6 @@ import type { ClassRecord, Member } from './records.ts'
 import { nothingReported, readReport } from './reports.ts'
 import { type ClassSources, classState } from './state.ts'
 
-const MINUTE_MS = 60_000
 const failing = (id: string, code: string, message: string, more: object = {}) =>
   ({ id, status: 'fail', code, message, attempts: 0, ...more }) as TaskResult
 const UNANSWERED = failing('leader', 'unanswered', 'Not answered yet.')

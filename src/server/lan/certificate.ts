@@ -6,6 +6,7 @@ import { dirname, join } from 'node:path'
 import { createSecureContext } from 'node:tls'
 import { replaceFile } from '../../lib/disk/index.ts'
 import { errorBody, HalabError } from '../../lib/errors.ts'
+import { DAY_MS } from '../../lib/time.ts'
 import { OWN_ISSUER } from '../../wire/fingerprint.ts'
 import { LAN_LIMITS } from './limits.ts'
 
@@ -22,8 +23,6 @@ export interface Certificate {
   /** Set if no authority that browsers know can have signed the certificate, so that people have to compare it. */
   readonly fingerprint: string | undefined
 }
-
-const DAY_MS = 86_400_000
 
 /**
  * Each address has a certificate of its own, so a laptop that returns to a network shows the same fingerprint again.

@@ -8,6 +8,7 @@ import { connect } from 'node:net'
 import { dirname, join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { WebSocket } from 'ws'
+import { DAY_MS } from '../../lib/time.ts'
 import { createAuthority } from '../../lab/blueprint/certificates.ts'
 import type { ClassState } from '../../wire/class-api.ts'
 import { connectServer } from '../../wire/server-client.ts'
@@ -18,7 +19,6 @@ import { givenCertificate, ownCertificate } from './certificate.ts'
 import { openLan } from './index.ts'
 
 const lan = { name: '127.0.0.1', listen: '127.0.0.1' }
-const DAY_MS = 86_400_000
 
 let fixture: Fixture
 let origin: string

@@ -1,5 +1,6 @@
 import { DatabaseSync } from 'node:sqlite'
 import { expect, test } from 'vitest'
+import { MINUTE_MS } from '../../lib/time.ts'
 import { createClassBook } from '../class/book.ts'
 import { classRecord, learner } from '../class/fixtures/records.ts'
 import { progressFile } from '../store/progress-file.ts'
@@ -7,7 +8,7 @@ import { deliveryOf } from './delivery.ts'
 import type { Delivery, Item, Outbox, RecordedResult } from './index.ts'
 import { OUTBOX_LIMITS } from './limits.ts'
 import { request } from './request.ts'
-import { MINUTE_MS, openOutbox, startReceiver } from './testing.ts'
+import { openOutbox, startReceiver } from './testing.ts'
 
 const DELIVERED: Delivery = { outcome: 'delivered' }
 

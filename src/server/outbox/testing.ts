@@ -7,11 +7,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { onTestFinished } from 'vitest'
+import { MINUTE_MS } from '../../lib/time.ts'
 import { createStore } from '../store/database.ts'
 import { createProgressBook } from '../store/progress.ts'
 import { createOutbox } from './index.ts'
-
-export const MINUTE_MS = 60_000
 
 export function databaseFile(): string {
   const folder = mkdtempSync(join(tmpdir(), 'halab-outbox-'))

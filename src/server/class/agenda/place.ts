@@ -1,11 +1,10 @@
 /** Where a class is in the plan, and what its timer shows. All functions are pure. */
+import { MINUTE_MS } from '../../../lib/time.ts'
 import type { Agenda, AgendaPlace, AgendaStep, ClassTimer } from '../../../wire/agenda-api.ts'
 import type { CourseLesson } from '../../pool/course.ts'
 import { CLASS_LIMITS } from '../limits.ts'
 import type { ClassRecord } from '../records.ts'
 import { PLAN } from './plan.ts'
-
-const MINUTE_MS = 60_000
 
 /** The plan without the steps whose labs the class may not use. Undefined if no lesson is left, or the class is closed. */
 export function agendaOf(record: ClassRecord, course: readonly CourseLesson[]): Agenda | undefined {

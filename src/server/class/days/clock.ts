@@ -1,7 +1,6 @@
 /** Finds the moment at which the clocks of a time zone show a time of day. */
+import { DAY_MS, MINUTE_MS } from '../../../lib/time.ts'
 
-const MINUTE_MS = 60_000
-const DAY_MS = 86_400_000
 /** Clocks are changed only at a full quarter of an hour. */
 const QUARTER_MS = 15 * MINUTE_MS
 /** Every page of a class needs the same few offsets several times a second, and looking one up is slow. */

@@ -1,9 +1,9 @@
 /** Decides when the labs of a class are paused between its days, and when they continue. All functions are pure. */
+import { iso } from '../../../lib/time.ts'
 import type { ClassDay, DailyHours } from '../../../wire/days-api.ts'
 import type { ClassRecord, Member } from '../records.ts'
 import { nextClock } from './clock.ts'
 
-const iso = (ms: number): string => new Date(ms).toISOString()
 const msOf = (time: string | null | undefined): number => (time ? Date.parse(time) : -Infinity)
 
 /** When the daily hours that contain this moment end; the moment itself if it is outside them. */

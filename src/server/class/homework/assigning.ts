@@ -1,4 +1,5 @@
 /** What instructors do with assignments. Each change is written to the class's log. */
+import { DAY_MS, iso } from '../../../lib/time.ts'
 import { loadLab, requireEngine } from '../../../grading/labs/load.ts'
 import { HalabError } from '../../../lib/errors.ts'
 import { clockWords } from '../../../lib/words.ts'
@@ -18,7 +19,7 @@ import { requireAllowed } from '../labs/allowed.ts'
 import type { ClassRecord, Member } from '../records.ts'
 import type { HomeworkBook } from './book.ts'
 import { HOMEWORK_LIMITS } from './limits.ts'
-import { DAY_MS, extendedMs, iso, ledgerIn } from './rules.ts'
+import { extendedMs, ledgerIn } from './rules.ts'
 
 /** `create` and `change` return the id. A class that would end before a deadline is made longer. */
 export interface Assigning {

@@ -3,6 +3,7 @@
  * the server continues where it was.
  */
 import { HalabError, isHalabError } from '../../../lib/errors.ts'
+import { iso } from '../../../lib/time.ts'
 import type { AgentClient } from '../../../wire/agent-client.ts'
 import { withoutSeed } from '../../../wire/exam.ts'
 import type { Ledger, Work } from '../../../wire/homework-api.ts'
@@ -10,7 +11,7 @@ import type { RunSummary } from '../../../wire/lab.ts'
 import type { Place } from './book.ts'
 import { openLedger, tooLate, type WorkSources } from './hand-in.ts'
 import { HOMEWORK_LIMITS } from './limits.ts'
-import { attemptEndMs, attemptsLeft, dueMs, iso, isRunning, workOf } from './rules.ts'
+import { attemptEndMs, attemptsLeft, dueMs, isRunning, workOf } from './rules.ts'
 
 export interface Attempts {
   /**

@@ -1,9 +1,10 @@
 /** What the other parts of a class need to know about its assignments. */
+import { iso } from '../../../lib/time.ts'
 import type { Ledger } from '../../../wire/homework-api.ts'
 import type { Lab } from '../../people/lab-owners.ts'
 import type { HomeworkBook } from './book.ts'
 import { assignedLabs } from './results.ts'
-import { iso, lastDueMs, openExams } from './rules.ts'
+import { lastDueMs, openExams } from './rules.ts'
 
 /** Whether this lab is under an exam in this class: from the time to open until the last learner's deadline. */
 export type IsExamLab = (classId: string, lab: string) => boolean

@@ -1,4 +1,5 @@
 /** Takes the grades of assignments through the outbox to learning platforms. */
+import { iso } from '../../../lib/time.ts'
 import type { Ledger } from '../../../wire/homework-api.ts'
 import { type AssignedScore, dueGrades } from '../../lti/grades.ts'
 import type { Outbox } from '../../outbox/index.ts'
@@ -7,7 +8,7 @@ import type { Store } from '../../store/database.ts'
 import type { ClassBook } from '../book.ts'
 import type { HomeworkBook } from './book.ts'
 import { resultsIn } from './results.ts'
-import { dueMs, iso, isExamOn } from './rules.ts'
+import { dueMs, isExamOn } from './rules.ts'
 
 interface Sources {
   readonly store: Store

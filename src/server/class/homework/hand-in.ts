@@ -1,11 +1,12 @@
 /** Takes homework: the verdicts that the learner's running lab has at this moment. The page sends no results. */
 import { HalabError } from '../../../lib/errors.ts'
+import { iso } from '../../../lib/time.ts'
 import type { Ledger } from '../../../wire/homework-api.ts'
 import type { LabOwners } from '../../people/lab-owners.ts'
 import type { Runs } from '../../runs.ts'
 import type { Sharing } from '../teams/sharing.ts'
 import type { HomeworkBook, Place } from './book.ts'
-import { dueMs, iso, isOpen, ledgerIn, pointsOf, workOf } from './rules.ts'
+import { dueMs, isOpen, ledgerIn, pointsOf, workOf } from './rules.ts'
 import type { VerdictReader } from './verdicts.ts'
 
 export interface WorkSources {

@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
 import { gzipSync } from 'node:zlib'
 import { expect, onTestFinished, test, vi } from 'vitest'
+import { DAY_MS, iso, MINUTE_MS } from '../../../lib/time.ts'
 import { gradedLabs } from '../../../lab/agent/testing/graded-labs.ts'
 import { checkoutDir } from '../../../lib/paths.ts'
 import { retry } from '../../../lib/polling.ts'
@@ -18,7 +19,6 @@ import { type Fixture, knock, startFixture } from '../../fakes.ts'
 import { startSchool } from '../../lti/testing/school.ts'
 import { writeArchive } from '../debriefing/testing.ts'
 import { openClass } from '../testing.ts'
-import { DAY_MS, iso, MINUTE_MS } from './rules.ts'
 
 /** The server looks at deadlines every two seconds, and this machine may be busy. */
 const PATIENT = { timeout: 30_000 }

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
+import { DAY_MS, iso, MINUTE_MS } from '../../../lib/time.ts'
 import type { Assignment, Ledger } from '../../../wire/homework-api.ts'
 import { commentOf } from './feedback.ts'
-import { attemptEndMs, DAY_MS, gradeOf, isExamOn, iso, MINUTE_MS } from './rules.ts'
+import { attemptEndMs, gradeOf, isExamOn } from './rules.ts'
 
 const DUE = Date.parse('2027-03-01T12:00:00.000Z')
 const LAB = { lab: 'tour', title: 'Tour', points: 10, lesson: 'start/welcome' }

@@ -1,5 +1,6 @@
 /** Deadlines, the time of an exam, and what counts as the grade. All functions are pure. */
 import { HalabError } from '../../../lib/errors.ts'
+import { DAY_MS, iso, MINUTE_MS } from '../../../lib/time.ts'
 import { counted } from '../../../lib/words.ts'
 import type {
   AssignedGrade,
@@ -9,11 +10,6 @@ import type {
   Ledger,
   Work,
 } from '../../../wire/homework-api.ts'
-
-export const MINUTE_MS = 60_000
-export const DAY_MS = 86_400_000
-
-export const iso = (ms: number): string => new Date(ms).toISOString()
 
 /** Throws `unknown-assignment`. */
 export function ledgerIn(ledgers: readonly Ledger[], id: number): Ledger {

@@ -1,4 +1,5 @@
 /** Puts together what learners and staff see of assignments. All functions are pure. */
+import { iso } from '../../../lib/time.ts'
 import type {
   AssignmentListing,
   FollowedAssignment,
@@ -14,7 +15,6 @@ import {
   extensionOf,
   gradeOf,
   isExamOn,
-  iso,
   isOpen,
   isRunning,
   workOf,
