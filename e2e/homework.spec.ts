@@ -149,7 +149,14 @@ test(
     await ann.goto(`${origin}/start/welcome/`)
     for (const part of ['.seat-timer', '.seat-who span', '.seat-team', '.seat-help'])
       await expect(ann.locator(part)).toBeInViewport({ ratio: 1 })
+    const [menu, timer] = await Promise.all(
+      ['.sl-menu-button', '.seat-timer'].map((part) => ann.locator(part).boundingBox()),
+    )
+    expect(menu!.y + menu!.height).toBeLessThanOrEqual(timer!.y)
     await expectAccessible(ann)
+    await ann.setViewportSize({ width: 1440, height: 900 })
+    const cutOff = (name: Element) => name.scrollWidth - name.clientWidth
+    expect(await ann.locator('.seat-who span').evaluate(cutOff)).toBe(0)
 
     await ann.locator('.seat-who').press('Enter')
     await ann.getByRole('button', { name: /another class/ }).press('Enter')

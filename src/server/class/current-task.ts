@@ -26,7 +26,8 @@ export function currentTask(
     number: tasks.indexOf(task) + 1,
     title: lab?.tasks.find(({ id }) => id === task.id)?.title ?? task.id,
     labTitle: lab?.title ?? labId,
-    why: verdictLine(task.message ?? '') || null,
+    // The verdict would tell the instructor how to give an answer.
+    why: task.code === 'unanswered' ? 'Not answered yet.' : verdictLine(task.message ?? '') || null,
     isTried: tried !== undefined,
   }
 }
