@@ -25,6 +25,7 @@ import { type Recorder, type RecorderOptions, startRecorder } from './recorder/i
 import { createRootPower } from './root-power.ts'
 import { setupContext, type SetupLab } from './setup-context.ts'
 import type { Status } from './status.ts'
+import { storageOf } from './storage/index.ts'
 
 interface EpochsLab extends Lab {
   readonly history: History
@@ -122,6 +123,7 @@ export class Epoch implements AsyncDisposable {
     const { run, spec, log } = this.#lab
     const { clock, pace, isGraded } = this.#shared
     const addons = booted.learnerBuilds ? undefined : withNeeded(spec.addons ?? [])
+    const serveClaims = storageOf(booted.cluster.nodes)
     return startRecorder({
       booted,
       clock,
@@ -141,7 +143,10 @@ export class Epoch implements AsyncDisposable {
       alongside:
         run.engine === 'kind'
           ? undefined
-          : (api, signal) => warnOfNoEffect(api, { addons, setup: this.#setup }, signal),
+          : (api, signal) => {
+              warnOfNoEffect(api, { addons, setup: this.#setup }, signal)
+              serveClaims(api, signal)
+            },
       isExplained: (a, b) => isApart(this.#lab.map(), a, b) || !!this.#injector?.isLinkBad(a, b),
     })
   }

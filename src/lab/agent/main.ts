@@ -68,6 +68,7 @@ async function prepare({ prepares = [], programs = [] }: RunFile): Promise<void>
         import('./api/server.ts'),
         import('./boot/empty/index.ts'),
         import('./degradations/index.ts'),
+        import('./storage/provisioner.ts'),
         import('../engines/namespaces/degrade/index.ts'),
         import('../kubelet/cri/index.ts'),
         import('../terminal/index.ts'),

@@ -44,7 +44,7 @@ test('objects without an effect get an Event, and those of the lab get none', as
     return listed
       .split('\n')
       .map((line) => line.trim().replace(/ +/, ' '))
-      .filter((line) => / No(t?Enforced|Ingress|Storage|Load|Kube|Cluster)/.test(line))
+      .filter((line) => / No(t?Enforced|Ingress|Load|Kube|Cluster)/.test(line))
   }
   expect(await events()).toEqual([])
   await script(
@@ -54,16 +54,9 @@ test('objects without an effect get an Event, and those of the lab get none', as
     kubectl apply -f - <<'END'
 ---
 {apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny}, spec: {podSelector: {}, policyTypes: [Ingress]}}
----
-{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}
 END`,
   )
-  const expected = [
-    'data NoStorage',
-    'deny NotEnforced',
-    'door NoIngressController',
-    'outside NoLoadBalancer',
-  ]
+  const expected = ['deny NotEnforced', 'door NoIngressController', 'outside NoLoadBalancer']
   await eventually('the Events', async () => {
     const found = await events()
     return expected.every((each) => found.includes(each)) || undefined

@@ -25,7 +25,13 @@ import { createTokenReviews, NO_TOKENS } from './server/token-review.ts'
 import { configDocument, timersOf } from './settings/index.ts'
 import { type Preset, readStart } from './start.ts'
 import { createMeter } from './usage/index.ts'
-import { createApiObjects, createTokens, createVolumes, withIptablesMode } from './volumes/index.ts'
+import {
+  claimPaths,
+  createApiObjects,
+  createTokens,
+  createVolumes,
+  withIptablesMode,
+} from './volumes/index.ts'
 import type { ApiObjects } from './volumes/index.ts'
 
 export interface KubeletOptions {
@@ -88,12 +94,13 @@ export async function startKubelet(options: KubeletOptions): Promise<Kubelet> {
   const tokens = createTokens(client, signal)
   const report = (message: string) => events.writeOfNode('Normal', 'OtherProxyMode', message)
   const inVolumes = options.proxyMode === 'iptables' ? withIptablesMode(objects, report) : objects
+  const claims = claimPaths(client, nodeName, signal)
   let api: ApiPods | undefined
   const pods = createPods({
     node,
     runtime,
     journal,
-    volumes: createVolumes({ node, objects: inVolumes, tokens, allocatable: facts }),
+    volumes: createVolumes({ node, objects: inVolumes, tokens, claims, allocatable: facts }),
     objects,
     services,
     allocatable: facts,

@@ -17,6 +17,9 @@ import type {
   V1Lease,
   V1Node,
   V1NodeCondition,
+  V1NodeSelector,
+  V1PersistentVolume,
+  V1PersistentVolumeClaim,
   V1Pod,
   V1PodCondition,
   V1PodStatus,
@@ -24,6 +27,7 @@ import type {
   V1ResourceFieldSelector,
   V1Secret,
   V1Service,
+  V1StorageClass,
   V1SubjectAccessReview,
   V1TokenReview,
   V1Volume,
@@ -59,6 +63,10 @@ export type KubeService = AsJson<V1Service>
 export type KubeSigningRequest = AsJson<V1CertificateSigningRequest>
 export type KubeSubjectAccessReview = AsJson<V1SubjectAccessReview>
 export type KubeTokenReview = AsJson<V1TokenReview>
+export type KubeClaim = AsJson<V1PersistentVolumeClaim>
+export type KubePersistentVolume = AsJson<V1PersistentVolume>
+export type KubeStorageClass = AsJson<V1StorageClass>
+export type KubeNodeSelector = AsJson<V1NodeSelector>
 export type KubeVolume = AsJson<V1Volume>
 export type KubeVolumeMount = AsJson<V1VolumeMount>
 export type KubeVolumeProjection = AsJson<V1VolumeProjection>

@@ -1,7 +1,8 @@
-/** Adds kubeadm's ConfigMaps and roles to a cluster that the lab has set up. */
+/** Adds kubeadm's ConfigMaps and roles, and the default StorageClass, to a cluster that the lab has set up. */
 import { PORTS } from '../../blueprint/facts.ts'
 import type { AgentCredentials, ClusterSpec } from '../../blueprint/index.ts'
 import { kubeadmObjects } from '../../blueprint/kubeadm/index.ts'
+import { DEFAULT_STORAGE_CLASS } from '../../blueprint/storage.ts'
 import { HalabError } from '../../../lib/errors.ts'
 import { createKubeClient } from '../../../lib/kube-client/index.ts'
 import { type Addon, withNeeded } from '../../../wire/addons.ts'
@@ -18,7 +19,7 @@ export interface Upload {
 }
 
 /**
- * These objects are not in the golden snapshot, because they depend on the lab and its CA. They are created one after
+ * These objects are not in the golden snapshot, because most of them depend on the lab and its CA. They are created one after
  * another over one connection, and a slow answer is awaited, so that they take little from the servers that are still
  * starting. Throws `boot-timeout`.
  */
@@ -32,7 +33,7 @@ export async function uploadKubeadmObjects(
     ...recorder,
     timeoutMs: LIMITS.applyTimeoutMs,
   })
-  for (const body of kubeadmObjects(spec, withNeeded(addons), ca)) {
+  for (const body of [...kubeadmObjects(spec, withNeeded(addons), ca), DEFAULT_STORAGE_CLASS]) {
     const create = async () => {
       const { status, text } = await client.raw('POST', collectionOf(body), { body, signal })
       // A conflict means that an earlier attempt has created the object, and its answer was lost.
@@ -47,5 +48,6 @@ export async function uploadKubeadmObjects(
 /** All kinds here have a regular plural, so the API server need not be asked for their paths. */
 function collectionOf({ apiVersion, kind, metadata: { namespace } }: KubeObject): string {
   const group = apiVersion === 'v1' ? '/api/v1' : `/apis/${apiVersion}`
-  return `${group}${namespace ? `/namespaces/${namespace}` : ''}/${kind.toLowerCase()}s`
+  const plural = kind.toLowerCase() + (kind.endsWith('s') ? 'es' : 's')
+  return `${group}${namespace ? `/namespaces/${namespace}` : ''}/${plural}`
 }

@@ -21,7 +21,6 @@ const createdAt = (second: number): Accepted => ({
 test.each<[string, Accepted, Addon[] | undefined, string[]]>([
   ['NetworkPolicy', object('deny'), ['dns'], ['NotEnforced']],
   ['Ingress', object('web'), undefined, ['NoIngressController']],
-  ['PersistentVolumeClaim', object('data'), [], ['NoStorage']],
   ['Service', object('web'), [], ['NoKubeProxy']],
   ['Service', object('web'), ['kube-proxy'], ['NoClusterDNS']],
   ['Service', object('web'), ['dns'], []],

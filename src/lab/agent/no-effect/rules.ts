@@ -46,7 +46,7 @@ function lacks({ metadata }: Accepted, { addons, setup }: LabFacts, addon: Addon
   return addons?.includes(addon) === false && !isOfSetup
 }
 
-/** Each kind costs one watch. Classes and volumes are left out, because they do nothing until an object here uses them. */
+/** Each kind costs one watch. Classes are left out, because they do nothing until an object here uses them. */
 export const KINDS: readonly Kind[] = [
   {
     apiVersion: 'networking.k8s.io/v1',
@@ -69,18 +69,6 @@ export const KINDS: readonly Kind[] = [
         reason: 'NoIngressController',
         message:
           'This lab has no ingress controller, so the Ingress gets no address and routes no requests. Use kubectl port-forward, or a node port in a lab with kube-proxy',
-      },
-    ],
-  },
-  {
-    apiVersion: 'v1',
-    kind: 'PersistentVolumeClaim',
-    path: '/api/v1/persistentvolumeclaims',
-    rules: [
-      {
-        reason: 'NoStorage',
-        message:
-          'This lab provisions no volumes and cannot mount a claim, so a Pod that uses the claim stays Pending. Use an emptyDir or hostPath volume',
       },
     ],
   },

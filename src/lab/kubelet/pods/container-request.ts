@@ -17,6 +17,7 @@ type Context = Pick<
   ContainerWorkerContext,
   | 'node'
   | 'runtime'
+  | 'volumes'
   | 'objects'
   | 'services'
   | 'allocatable'
@@ -56,7 +57,10 @@ export async function containerRequest(
   const last = tells ? createTerminationMessage(node, identity.uid, spec) : undefined
   // The container's own mounts come after the kubelet's. So if a volume is mounted over /etc/hosts, the container sees
   // the volume.
-  const mounts = [...etc, ...(await containerMounts(node, pod, spec, env))]
+  const mounts = [
+    ...etc,
+    ...(await containerMounts(node, context.volumes.withClaims(pod), spec, env)),
+  ]
   if (last && isApart) mounts.push(last.mount)
   const pidsOf = whoseProcesses(context, pod, spec)
   return {

@@ -44,7 +44,12 @@ test('a crashed container restarts even if a volume cannot be updated', async ()
   const prepare = async () => {
     if (isGone) throw new HalabError('mount-failed', 'configmap "settings" not found')
   }
-  const volumes = { prepare, remove: async () => undefined, removeOrphans: async () => undefined }
+  const volumes = {
+    prepare,
+    withClaims: (pod: KubePod) => pod,
+    remove: async () => undefined,
+    removeOrphans: async () => undefined,
+  }
   const script = `while ! rm ${go}; do sleep 0.02; done 2>/dev/null; exit 1`
   worker = workerOf(node, podOf({ args: [script] }), { event, volumes })
   await until(() => expect(main()?.state).toHaveProperty('running'))

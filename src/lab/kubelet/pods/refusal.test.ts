@@ -19,9 +19,9 @@ function pod(
 test.each<[string, KubePod, RegExp]>([
   ['privilege', pod({ securityContext: { privileged: true } }), /web is privileged/],
   [
-    'a claim for storage',
-    pod({}, { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] }),
-    /volume data is of the kind persistentVolumeClaim/,
+    'a generic ephemeral volume',
+    pod({}, { volumes: [{ name: 'data', ephemeral: {} }] }),
+    /volume data is of the kind ephemeral/,
   ],
   [
     'a volume of the network',

@@ -2,7 +2,15 @@
 import type { KubeContainer, KubePod, KubeVolume } from '../../../lib/kube-client/index.ts'
 import type { ImageTable } from '../runtime/images.ts'
 
-const VOLUMES = new Set(['hostPath', 'emptyDir', 'configMap', 'secret', 'downwardAPI', 'projected'])
+const VOLUMES = new Set([
+  'hostPath',
+  'emptyDir',
+  'configMap',
+  'secret',
+  'downwardAPI',
+  'projected',
+  'persistentVolumeClaim',
+])
 const PROJECTIONS = new Set(['configMap', 'secret', 'downwardAPI', 'serviceAccountToken'])
 const PROFILES = ['seccompProfile', 'appArmorProfile'] as const
 /** Resources that Kubernetes itself defines. All others are extended resources, which a lab's nodes do not have. */

@@ -21,6 +21,7 @@ export function workerOf(
     node,
     volumes: {
       prepare: async () => undefined,
+      withClaims: (each) => each,
       remove: async () => undefined,
       removeOrphans: async () => undefined,
     },

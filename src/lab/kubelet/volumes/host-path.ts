@@ -6,7 +6,7 @@ import type { KubeVolume } from '../../../lib/kube-client/index.ts'
 import { holdFolder } from '../../node/node-files.ts'
 import { isOfTheSystem } from './place.ts'
 
-type HostPath = NonNullable<KubeVolume['hostPath']>
+export type HostPath = NonNullable<KubeVolume['hostPath']>
 
 /**
  * The kind of file that each type of hostPath demands: in the real kubelet's words, and as an option of the command

@@ -7,6 +7,7 @@ import { metadataValue, resourceValue, type Allocatable } from '../environment/d
 import { holdFolder, makeFolder, removeFrom } from '../../node/node-files.ts'
 import { type ApiObjects, notFound } from '../environment/api-objects.ts'
 import { writeAtomically } from './atomic-folder.ts'
+import type { ClaimPaths } from './claims.ts'
 import {
   DEFAULT_MODE,
   EMPTY,
@@ -16,12 +17,13 @@ import {
   configMapPayload,
   secretPayload,
 } from './payload.ts'
-import { prepareHostPath } from './host-path.ts'
+import { type HostPath, prepareHostPath } from './host-path.ts'
 import { volumePath } from './place.ts'
 import type { Tokens } from './tokens.ts'
 
 export { createApiObjects } from '../environment/api-objects.ts'
 export type { ApiObjects } from '../environment/api-objects.ts'
+export { claimPaths } from './claims.ts'
 export { containerMounts } from './mounts.ts'
 export { withIptablesMode } from './proxy-fallback.ts'
 export { unmountedFlags } from './unmounted.ts'
@@ -33,7 +35,9 @@ export interface Volumes {
    * HalabError `mount-failed`, worded like the real kubelet's FailedMount Event.
    */
   prepare(pod: KubePod): Promise<void>
-  /** Deletes the files that a Pod leaves on the node. */
+  /** Returns the Pod with a `hostPath` in the volume of each claim that `prepare` has found. */
+  withClaims(pod: KubePod): KubePod
+  /** Deletes the files that a Pod leaves on the node. The files of its claims stay. */
   remove(podUid: string): Promise<void>
   /**
    * Deletes the files of all Pods that are not in `podUids`. Such Pods may have ended while their node was powered off.
@@ -45,6 +49,7 @@ export interface VolumesContext {
   readonly node: Node
   readonly objects: ApiObjects
   readonly tokens: Tokens
+  readonly claims: ClaimPaths
   readonly allocatable: Allocatable
 }
 
@@ -57,13 +62,22 @@ export function createVolumes(context: VolumesContext): Volumes {
    * written again.
    */
   const written = new Map<string, string>()
+  /**
+   * The paths of hostPath volumes and claims, by `keyOf`. Each is checked only once, because later changes to the path on
+   * the node are not the kubelet's concern.
+   */
+  const checked = new Map<string, HostPath>()
 
   async function prepareOne(pod: KubePod, volume: KubeVolume): Promise<void> {
-    if (volume.hostPath) {
-      // A hostPath is checked only once, because later changes to the path on the node are not the kubelet's concern.
-      const seen = `${PODS}/${pod.metadata?.uid}/${volume.name}`
-      if (!written.has(seen)) await prepareHostPath(node, volume.hostPath)
-      written.set(seen, '')
+    if (checked.has(keyOf(pod, volume))) return
+    const claim = volume.persistentVolumeClaim?.claimName
+    const hostPath =
+      claim === undefined
+        ? volume.hostPath
+        : await context.claims(pod.metadata?.namespace ?? '', claim)
+    if (hostPath) {
+      await prepareHostPath(node, hostPath)
+      checked.set(keyOf(pod, volume), hostPath)
       return
     }
     const path = volumePath(pod, volume)
@@ -91,7 +105,8 @@ export function createVolumes(context: VolumesContext): Volumes {
   async function remove(podUid: string): Promise<void> {
     tokens.forget(podUid)
     const folder = `${PODS}/${podUid}`
-    for (const path of written.keys()) if (path.startsWith(`${folder}/`)) written.delete(path)
+    for (const known of [written, checked])
+      for (const path of known.keys()) if (path.startsWith(`${folder}/`)) known.delete(path)
     using pods = holdPods()
     if (pods) await removeFrom(pods, podUid)
   }
@@ -115,6 +130,14 @@ export function createVolumes(context: VolumesContext): Volumes {
       )
       const first = failures.find((failure) => failure !== undefined)
       if (first) throw first
+    },
+    withClaims(pod) {
+      if (!pod.spec?.volumes) return pod
+      const volumes = pod.spec.volumes.map((volume) => {
+        const hostPath = checked.get(keyOf(pod, volume))
+        return hostPath ? { ...volume, hostPath } : volume
+      })
+      return { ...pod, spec: { ...pod.spec, volumes } }
     },
     remove,
     async removeOrphans(podUids) {
@@ -213,6 +236,7 @@ function fromDownward(
   )
 }
 
+const keyOf = ({ metadata }: KubePod, { name }: KubeVolume) => `${PODS}/${metadata?.uid}/${name}`
 const kindOf = (volume: KubeVolume) => Object.keys(volume).find((key) => key !== 'name') ?? 'none'
 const unavailable = (what: string) =>
   new HalabError('volume-failed', `${what} are not available in this lab`)

@@ -45,7 +45,8 @@ export async function containerMounts(
 
 /** True if a volume is mounted read-only. This is always so for volumes with content from the API. */
 function isReadOnly(volume: KubeVolume, mount: KubeVolumeMount): boolean {
-  return mount.readOnly === true || !(volume.emptyDir ?? volume.hostPath)
+  if (mount.readOnly === true || volume.persistentVolumeClaim?.readOnly === true) return true
+  return !(volume.emptyDir ?? volume.hostPath)
 }
 
 function checked(subPath: string): string {
