@@ -11,6 +11,7 @@ import {
   type Asset,
 } from '../../src/install/toolchain/publisher.ts'
 import {
+  linkerdRelease,
   programSets,
   upstreams,
   type Arch,
@@ -18,7 +19,11 @@ import {
 } from '../../src/install/toolchain/versions.ts'
 
 /** The projects with published programs. kubeadm has the pins of Kubernetes. */
-export const PUBLISHED: readonly Upstream[] = [...upstreams, ...Object.values(programSets)]
+export const PUBLISHED: readonly Upstream[] = [
+  ...upstreams,
+  ...Object.values(programSets),
+  linkerdRelease,
+]
   .filter(({ name, download }) => download && name !== 'kubeadm')
   .map((project) =>
     project.name === 'kubernetes'

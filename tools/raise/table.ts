@@ -16,6 +16,11 @@ export function withPins(table: string, project: string, pins: Upstream['pins'])
   return withValue(table, project, /(?<="pins": )\{(?:[^{}]|\{[^{}]*\})*\}/, text)
 }
 
+export function withDigests(table: string, project: string, digests: Upstream['digests']): string {
+  const text = JSON.stringify(digests, null, 2).replaceAll('\n', '\n    ')
+  return withValue(table, project, /(?<="digests": )\{[^{}]*\}/, text)
+}
+
 function withValue(table: string, project: string, old: RegExp, value: string): string {
   const [entry] = new RegExp(`^  "${project}": \\{$.*?^  \\}`, 'ms').exec(table) ?? []
   if (entry === undefined || !old.test(entry))

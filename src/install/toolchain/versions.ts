@@ -52,6 +52,10 @@ export interface Upstream {
    * publisher's checksum file, and over the checksums of a class's server.
    */
   readonly pins: Readonly<Record<Arch, Readonly<Record<string, string>>>>
+  /** Repositories of the project's images, whose tag is the version. */
+  readonly images?: readonly string[]
+  /** The digest that each of these images must have, by `repository:tag`. */
+  readonly digests?: Readonly<Record<string, string>>
 }
 
 /** The programs that every lab runs. */
@@ -78,6 +82,9 @@ export const programSets: Readonly<Record<ProgramSet, Upstream>> = {
     ...table['kubernetes-previous'],
   },
 }
+
+/** Linkerd's CLI and images, for the engine kind. They are no program set, because they are never built. */
+export const linkerdRelease: Upstream = { name: 'linkerd', ...table.linkerd }
 
 export const etcdVersion = table.etcd.version
 

@@ -1,5 +1,7 @@
 /** Limits of the engine that can be tuned. */
 export const LIMITS = {
+  /** Time for the download of Linkerd's CLI. After it, the lab starts without the CLI. */
+  linkerdCliMs: 120_000,
   /** Time to download an image of 1 GB over a slow connection. */
   imageTimeoutMs: 30 * 60_000,
   /** How long an image that was built without Debian's packages is used: long enough for a one-day workshop. */

@@ -11,19 +11,21 @@ import type { KubeObject } from './kube-object.ts'
 type Machine = Pick<Node, 'name' | 'role' | 'exec'>
 
 /**
- * Pulls the images of the Deployments among `objects` on every worker that does not have them yet. Throws
- * `image-missing`.
+ * Pulls the images of the Deployments among `objects` on every worker that does not have them yet. An image
+ * in `digests` is pulled by its digest, and then gets its tag on the node. So the manifests keep their tags, and Pods
+ * that a webhook changes run the same image. Throws `image-missing`.
  */
 export async function pullImages(
   nodes: Iterable<Machine>,
   objects: readonly KubeObject[],
   signal: AbortSignal,
+  digests: Readonly<Record<string, string>> = {},
 ): Promise<void> {
   const images = imagesOf(objects)
   const workers = [...nodes].filter(({ role }) => role === 'worker')
   await Promise.all(
     workers.map(async (node) => {
-      for (const image of images) await pull(node, image, signal)
+      for (const image of images) await pull(node, image, digests[image], signal)
     }),
   )
 }
@@ -44,21 +46,32 @@ function imagesOf(objects: readonly KubeObject[]): string[] {
   return [...new Set(containers.map(({ image }) => image))]
 }
 
-async function pull(node: Machine, image: string, signal: AbortSignal): Promise<void> {
-  const crictl = async (command: string) => {
-    const argv = ['crictl', `--timeout=${LIMITS.bootTimeoutMs}ms`, command, image]
+async function pull(
+  node: Machine,
+  image: string,
+  digest: string | undefined,
+  signal: AbortSignal,
+): Promise<void> {
+  const run = async (...argv: readonly string[]) => {
     const result = await node.exec(argv, { timeoutMs: LIMITS.pullTimeoutMs, signal })
     signal.throwIfAborted()
     return result
   }
+  const crictl = (...words: readonly string[]) =>
+    run('crictl', `--timeout=${LIMITS.bootTimeoutMs}ms`, ...words)
   // `crictl pull` asks the registry even if the node has the image, as it does after a reset.
-  if ((await crictl('inspecti')).exitCode === 0) return
-  const { exitCode, stderr, timedOut } = await crictl('pull')
+  if ((await crictl('inspecti', image)).exitCode === 0) return
+  const source = digest ? image.replace(/:[^:/]+$/, `@${digest}`) : image
+  const pulled = await crictl('pull', source)
+  const { exitCode, stderr, timedOut } =
+    digest && pulled.exitCode === 0
+      ? await run('ctr', '-n', 'k8s.io', 'images', 'tag', '--force', source, image)
+      : pulled
   if (exitCode === 0) return
   const why = timedOut
     ? `the download took more than ${LIMITS.pullTimeoutMs / 60_000} minutes`
     : stderr.trim().split('\n').at(-1)
-  throw new HalabError('image-missing', `${node.name} could not pull ${image}: ${why}`, {
-    hint: `Check that containers on this machine can reach ${image.split('/')[0]}, or use --engine namespaces, which pulls no images.`,
+  throw new HalabError('image-missing', `${node.name} could not pull ${source}: ${why}`, {
+    hint: `Check that containers on this machine can reach ${image.split('/')[0]}. Most labs also run on the engine namespaces, which pulls no images.`,
   })
 }

@@ -28,7 +28,7 @@ export function linkerd({ ha }: { readonly ha: boolean }): InstallAddon {
   return async (context) => {
     const { client, booted, signal, until, installed } = context
     const objects = await objectsFor(context, { ha })
-    if (booted.pullsImages) await pullImages(booted.cluster.nodes.values(), objects, signal)
+    if (booted.pullsImages) await fetchRelease(context, objects)
     await applyObjects(client, objects, { signal })
     await until('the Pods of Linkerd to be ready', () => settled(client))
     // Wait for kube-proxy, because every API server reaches the injector's webhook through the kube-proxy of its own
@@ -41,6 +41,20 @@ export function linkerd({ ha }: { readonly ha: boolean }): InstallAddon {
       }),
     )
   }
+}
+
+/** Brings the release's images to the workers, and its CLI to the workstation. */
+async function fetchRelease(
+  { booted, signal }: AddonContext,
+  objects: readonly KubeObject[],
+): Promise<void> {
+  const { LINKERD_DIGESTS, placeLinkerdCli } =
+    await import('../../../engines/kind/linkerd-release.ts')
+  const { nodes } = booted.cluster
+  await Promise.all([
+    pullImages(nodes.values(), objects, signal, LINKERD_DIGESTS),
+    placeLinkerdCli(nodes.get('workstation'), signal),
+  ])
 }
 
 /** Linkerd's real programs get the manifests of their own release, whichever CLI this machine has. */
