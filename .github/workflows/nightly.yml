@@ -48,3 +48,15 @@ jobs:
         with: { node-version: 24 }
       - run: tools/ci/runner.sh
       - run: npm run tool -- e2e/kind/run.ts --published charts addons
+
+  # In `full`, these labs count as not run if an image cannot be pulled. Here that is a failure.
+  real-linkerd:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 300
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with: { persist-credentials: false }
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with: { node-version: 24 }
+      - run: tools/ci/runner.sh
+      - run: npm run tool -- e2e/kind/run.ts --published --needs-kind course

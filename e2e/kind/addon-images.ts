@@ -16,7 +16,7 @@ import { BUILD_FLAGS } from '../../src/install/toolchain/go-build.ts'
 import { resolveSets, setFolders } from '../../src/install/toolchain/index.ts'
 import type { Work } from './node-image.ts'
 
-const REPOSITORY = 'halab/kind-node-with-addons'
+export const REPOSITORY = 'halab/kind-node-with-addons'
 const HERE = fileURLToPath(new URL('.', import.meta.url))
 const RECIPE = join(HERE, 'addons')
 

@@ -6,6 +6,7 @@ import type { LoadedLab } from '../../src/grading/labs/loaded-lab.ts'
 import { importsOf } from '../../src/lib/imports.ts'
 import { readCourse } from '../../src/course/check/index.ts'
 import { checkoutDir } from '../../src/lib/paths.ts'
+import { needsKind } from '../../src/wire/lab.ts'
 import type { Job } from './job.ts'
 import {
   EXAMPLE,
@@ -101,7 +102,8 @@ export async function affectedJobs(changed: readonly string[]): Promise<ChosenJo
     choose(job, among(await imported([job.name])), beside, inEveryLab)
   }
   const lessons = await readCourse(checkoutDir)
-  for (const lab of await courseLabs()) {
+  // A lab that needs kind runs only in the stage `kind-course` of a full run.
+  for (const lab of (await courseLabs()).filter(({ spec }) => !needsKind(spec))) {
     const { id } = lab.spec
     const files = (await sourcesOfLab(checkoutDir, id)).filter(
       (file) => !/\/(right|wrong)\//.test(file),

@@ -68,6 +68,14 @@ test('over the budget, the core runs, and the rest is named', async () => {
   expect(notes.at(-1)).toBe('Left for `npm run test:full`: pods.')
 })
 
+test('a lab that needs kind has a job on kind, and none on the default engine', async () => {
+  const titles = (await allJobs()).map(titleOf)
+  expect(titles.filter((title) => title.endsWith(' mesh-outages'))).toEqual([
+    'kind-course mesh-outages',
+  ])
+  expect(await affected('labs/mesh-outages/lab.ts')).toEqual([])
+})
+
 test('the shards together have every job exactly once', async () => {
   const jobs = await allJobs()
   const sharded = ['1/3', '2/3', '3/3'].flatMap((shard) => shardOf(jobs, shard))

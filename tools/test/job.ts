@@ -14,6 +14,10 @@ export interface Job {
   readonly needsLabs?: false
 }
 
+/** The exit status of a job that this machine cannot run. Its output gives the reason in a line that begins with `NOT_RUN`. */
+export const NOT_RUN_STATUS = 77
+export const NOT_RUN = 'Not run: '
+
 export const titleOf = ({ stage, name }: Job): string =>
   name === stage ? name : `${stage} ${name}`
 

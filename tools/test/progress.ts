@@ -33,7 +33,7 @@ export function openProgress(file: string, sources: string): Progress {
       return done && { ...done, job }
     },
     keep({ job, ...done }) {
-      if (done.tally.failures.length === 0) stored.passed[titleOf(job)] = done
+      if (done.tally.failures.length === 0 && !done.tally.notRun) stored.passed[titleOf(job)] = done
       mkdirSync(dirname(file), { recursive: true })
       replaceFileSync({ path: file, content: JSON.stringify(stored), mode: 0o644 })
     },

@@ -4,6 +4,7 @@ import { labError, loadLabs, runsOn } from '../../src/grading/labs/load.ts'
 import type { LabSpec } from '../../src/grading/labs/lab-definition.ts'
 import { wholePlan, attemptsOf } from '../../src/grading/gate/index.ts'
 import { checkoutDir } from '../../src/lib/paths.ts'
+import { needsKind } from '../../src/wire/lab.ts'
 import type { Job } from './job.ts'
 
 export const EXAMPLE = 'examples/team-course'
@@ -97,8 +98,9 @@ export function clusterJobs(): Job[] {
   ]
 }
 
-/** The labs of the module `production` have scripts that take minutes. */
-const trialMinutes = ({ module }: LabSpec): number => (module === 'production' ? 3 : 1)
+/** The labs of the module `production` have scripts that take minutes, and so do those that need kind. */
+const trialMinutes = (spec: LabSpec): number =>
+  spec.module === 'production' || needsKind(spec) ? 3 : 1
 
 /** Runs these trials of a lab's author gate. */
 export function gateJob(spec: LabSpec, trials: readonly string[]): Job {
@@ -145,11 +147,12 @@ export async function allJobs(): Promise<Job[]> {
       trials: wholePlan(await attemptsOf(lab)).map(({ name }) => name),
     })),
   )
+  const onDefault = labs.filter(({ spec }) => !needsKind(spec))
   return [
     ...QUICK,
     ...clusterJobs(),
-    ...labs.map(({ spec }) => lessonsJob(spec)),
-    ...labs.map(({ spec, trials }) => ({
+    ...onDefault.map(({ spec }) => lessonsJob(spec)),
+    ...onDefault.map(({ spec, trials }) => ({
       ...gateJob(spec, trials),
       argv: ['./halab', 'verify', spec.id, '--strict'],
     })),

@@ -11,7 +11,9 @@ const counts = ({ passed, failures, skipped }: Tally): string =>
   `${passed} passed, ${failures.length} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`
 
 export const resultLine = (name: string, { tally, ms }: Pick<Done, 'tally' | 'ms'>): string =>
-  `${tally.failures.length > 0 ? '✗' : '✓'} ${name.padEnd(15)} ${counts(tally)} · ${duration(ms, 0)}`
+  tally.notRun
+    ? `– ${name.padEnd(15)} not run: ${tally.notRun}`
+    : `${tally.failures.length > 0 ? '✗' : '✓'} ${name.padEnd(15)} ${counts(tally)} · ${duration(ms, 0)}`
 
 function stagesOf(all: readonly Done[]): { name: string; tally: Tally; ms: number }[] {
   return [...Map.groupBy(all, ({ job }) => job.stage)].map(([name, done]) => ({
@@ -39,6 +41,7 @@ export function summaryLines(
   return [
     '',
     ...stagesOf(all).map((stage) => resultLine(stage.name, stage)),
+    ...all.filter(({ tally }) => tally.notRun).map((each) => resultLine(titleOf(each.job), each)),
     ...notes,
     ...failures,
     '',
@@ -61,5 +64,8 @@ export function summaryJson(all: readonly Done[]): object {
     flaky: [],
     ms,
   }))
-  return { ...numbers(sum(all.map(({ tally }) => tally))), stages }
+  const notRun = all.flatMap(({ job, tally }) =>
+    tally.notRun ? [{ job: titleOf(job), reason: tally.notRun }] : [],
+  )
+  return { ...numbers(sum(all.map(({ tally }) => tally))), stages, notRun }
 }

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest'
 import { checkoutDir } from '../../src/lib/paths.ts'
 import { flakyTitles } from './flaky.ts'
 import { QUICK } from './stages.ts'
+import { summaryJson, summaryLines } from './summary.ts'
 import { tallyOf } from './tally.ts'
 
 const tally = (stage: string, exitCode: number | null, report: unknown, output = '') =>
@@ -93,4 +94,16 @@ test('a test on the list of flaky ones is left out, except in a full run', () =>
     ['the map opens (twice)', 'opens twice'].map((title) => flakyTitles(list, {})?.test(title)),
   ).toEqual([true, false])
   expect(flakyTitles(list, { HALAB_TEST_FLAKY: '1' })).toBeUndefined()
+})
+
+test('a job that says why it cannot run has neither passed nor failed, and the summary has the reason', () => {
+  const notRun = tally('unit', 77, '', 'a step\nNot run: no images\n')
+  expect(notRun).toEqual({ passed: 0, skipped: 1, failures: [], notRun: 'no images' })
+  const done = [{ job: QUICK[0] ?? expect.fail(), tally: notRun, ms: 1, results: '' }]
+  expect(summaryLines(done, []).join('\n')).toMatch(
+    /replay +not run: no images\n+0 passed, 0 failed$/,
+  )
+  expect(summaryJson(done)).toMatchObject({ notRun: [{ job: 'replay', reason: 'no images' }] })
+  expect(tally('unit', 77, '').failures).toHaveLength(1)
+  expect(tally('unit', 1, '', 'Not run: no images').failures).toHaveLength(1)
 })

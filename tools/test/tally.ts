@@ -4,7 +4,7 @@ import { stripVTControlCharacters } from 'node:util'
 import type { JSONReport, JSONReportSuite } from '@playwright/test/reporter'
 import type { JsonTestResults } from 'vitest/reporters'
 import { checkoutDir } from '../../src/lib/paths.ts'
-import type { Job } from './job.ts'
+import { type Job, NOT_RUN, NOT_RUN_STATUS } from './job.ts'
 
 export interface Failure {
   readonly what: string
@@ -17,6 +17,8 @@ export interface Tally {
   /** Tests that this machine cannot run, for example because they need root. */
   readonly skipped: number
   readonly failures: readonly Failure[]
+  /** Set if this machine cannot run the whole job: the reason. */
+  readonly notRun?: string
 }
 
 export interface JobEnd {
@@ -39,8 +41,11 @@ export function sum(tallies: readonly Tally[]): Tally {
   }
 }
 
-/** A job fails unless it has ended by itself with status 0 and has run a test, whatever its report says. */
+/** A job fails unless it has ended by itself with status 0 and has run a test, whatever its report says, or has said why it cannot run. */
 export function tallyOf(job: Job, { exitCode, report, output, cutOff }: JobEnd): Tally {
+  const reason = output.split('\n').find((line) => line.startsWith(NOT_RUN))
+  if (exitCode === NOT_RUN_STATUS && reason !== undefined && cutOff === undefined)
+    return { passed: 0, skipped: 1, failures: [], notRun: reason.slice(NOT_RUN.length) }
   const tally = testsIn(job, report) ?? {
     passed: !job.runner && exitCode === 0 ? 1 : 0,
     skipped: 0,
