@@ -285,6 +285,13 @@ test('the certificate shows partial, then full progress, and prints in light col
   // The certificate must not extend beyond the edge of the paper.
   const beyond = await sheet(page).evaluate((paper) => paper.scrollHeight - paper.clientHeight)
   expect(beyond).toBe(0)
+  // Its last line must also stay clear of the frame, which is in the padding.
+  const intoPadding = await sheet(page).evaluate((paper) => {
+    const end =
+      paper.getBoundingClientRect().bottom - parseFloat(getComputedStyle(paper).paddingBottom)
+    return (paper.lastElementChild?.getBoundingClientRect().bottom ?? Infinity) - end
+  })
+  expect(intoPadding).toBeLessThan(1)
   const pdf = (await page.pdf({ preferCSSPageSize: true })).toString('latin1')
   expect(pdf.match(/\/Type\s*\/Page\b/g)).toHaveLength(1)
   expect(pdf).toMatch(/\/MediaBox\s*\[0 0 84[12]\.?\d* 59[45]\.?\d*\]/)
