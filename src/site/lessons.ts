@@ -2,7 +2,7 @@
 import { getCollection } from 'astro:content'
 import { mistakeInPart, splitFacts } from '../wire/lesson-parts.ts'
 import { onSite } from './base.ts'
-import { type Module, modules } from './modules.ts'
+import { type Module, isKindLab, modules } from './modules.ts'
 import type { CourseOutline, OutlineLesson } from './progress/outline.ts'
 
 export interface Lesson extends OutlineLesson {
@@ -58,7 +58,9 @@ export async function courseOutline(): Promise<CourseOutline> {
       label,
       ...(track && { track }),
       ...(electives && { electives }),
-      lessons: lessons.map(({ description: _about, minutes: _minutes, ...lesson }) => lesson),
+      lessons: lessons.map(({ description: _about, minutes: _minutes, ...lesson }) =>
+        isKindLab(lesson.lab) ? { ...lesson, lab: undefined, kindLab: lesson.lab } : lesson,
+      ),
     }))
 }
 

@@ -2,6 +2,8 @@
 import { expect, test } from 'vitest'
 import { loadLabs } from '../../grading/labs/load.ts'
 import { checkoutDir } from '../../lib/paths.ts'
+import { isKindLab } from '../../site/modules.ts'
+import { needsKind } from '../../wire/lab.ts'
 import { mistakeIn, type Question } from '../../site/questions/question.ts'
 import { mistakeInPart, partsOf } from '../../wire/lesson-parts.ts'
 import { type Lesson, readCourse } from './course.ts'
@@ -22,6 +24,16 @@ const ids = (all: readonly { readonly id?: unknown }[]) => all.map(({ id }) => i
 
 test('the course has lessons', () => {
   expect(lessons.length).toBeGreaterThan(0)
+})
+
+test('the site knows which labs need kind, and their lessons work without the lab', () => {
+  const onKind = labs.filter(({ spec }) => needsKind(spec)).map(({ spec }) => spec.id)
+  const listed = labs.map(({ spec }) => spec.id).filter(isKindLab)
+  expect(listed, 'Correct KIND_LABS in src/site/modules.ts').toEqual(onKind)
+  for (const lesson of course.filter(({ lab }) => onKind.includes(lab ?? ''))) {
+    expect(named(lesson, 'Recorded'), `${lesson.id} needs a recorded run`).not.toEqual([])
+    expect(named(lesson, 'Question'), `${lesson.id} needs a question`).not.toEqual([])
+  }
 })
 
 test.each(lessons)('%s is in the folder of its module and uses an existing lab', (id, lesson) => {

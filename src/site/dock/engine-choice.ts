@@ -1,11 +1,8 @@
 /** Lets the reader choose whether a lab's nodes are processes (the default) or containers with real kubelets. */
-import type { ErrorBody } from '../../lib/errors.ts'
-import type { EngineListing, EngineName } from '../../wire/lab.ts'
+import type { EngineName } from '../../wire/lab.ts'
 import type { LabListing } from '../../wire/server-api.ts'
 import css from '../styles/engine-choice.css?inline'
-import { tried } from '../lab-state/attempt.ts'
 import { adoptStyles } from '../elements/adopt-styles.ts'
-import { get } from '../lab-state/api.ts'
 import { el, setText, setWords } from '../elements/dom.ts'
 import { writeSetting } from '../lab-state/settings.ts'
 import { engineOf, labState, update } from '../lab-state/store.ts'
@@ -43,7 +40,12 @@ export function engineChoice(lab: LabListing): HTMLElement {
   const kind = radios.find(({ name }) => name === 'kind')?.input
   if (reason !== undefined) setWords(why, `This lab cannot run in containers: ${reason}`)
   // Check for a container engine only when the reader opens the choice.
-  else root.addEventListener('toggle', () => void tellMissing(why, kind), { once: true })
+  else
+    root.addEventListener(
+      'toggle',
+      () => void import('./rare-panels.ts').then(({ tellMissing }) => tellMissing(why, kind)),
+      { once: true },
+    )
   return root
 }
 
@@ -64,18 +66,3 @@ function radio({ name, label, note }: Choice, lab: LabListing, say: () => void) 
   })
   return { name, input, label: el('label', {}, input, label, el('small', {}, note)) }
 }
-
-async function tellMissing(why: HTMLElement, kind: HTMLInputElement | undefined) {
-  const error = await tried(async () => {
-    const engines = await get<EngineListing[]>('/engines')
-    const missing = engines.find(({ name }) => name === 'kind')?.missing ?? []
-    // If something is missing, `kind` cannot be chosen. But if the reader has chosen it before, it stays enabled, and
-    // starting the lab reports what is missing.
-    if (kind) kind.disabled = missing.length > 0 && !kind.checked
-    setWords(why, missing.map(sentence).join(' '))
-  })
-  if (error) setWords(why, sentence(error))
-}
-
-const sentence = ({ message, hint }: ErrorBody) =>
-  `Not available: ${hint ? `${message}; ${hint}` : message}.`

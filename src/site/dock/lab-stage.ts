@@ -1,8 +1,9 @@
 /** The dock's main part: the running lab or, if there is none, the reason and how to start one. */
 import type { ErrorBody } from '../../lib/errors.ts'
+import { needsKind } from '../../wire/lab.ts'
 import type { LabListing } from '../../wire/server-api.ts'
 import { startLab } from '../lab-state/actions.ts'
-import { button, el, setAttributes, setText, setWords } from '../elements/dom.ts'
+import { button, el, setWords } from '../elements/dom.ts'
 import { errorBlock } from '../elements/error-block.ts'
 import { engineChoice } from './engine-choice.ts'
 import type * as RarePanels from './rare-panels.ts'
@@ -151,7 +152,7 @@ const PANELS: Record<
   waiting: () => [],
   absent: () => [rare((panels) => panels.noServer(), 'notice')],
   'no-session': () => [rare((panels) => panels.noSession(), 'notice')],
-  start: (state) => [startPanel(state)],
+  start: (state) => [startOrObstacle(state)],
   installing: () => {
     void import('./lab-installing.ts')
     return [document.createElement('lab-installing')]
@@ -169,6 +170,18 @@ function rare(
 ): HTMLElement {
   const box = el('div', { class: className })
   void import('./rare-panels.ts').then((panels) => box.append(...words(panels)))
+  return box
+}
+
+/** A lab that needs kind is offered only when the server has said that kind is usable. Learners get no engine for it. */
+function startOrObstacle(state: LabState): HTMLElement {
+  const summary = state.labs.find(({ id }) => id === state.lab)
+  const start = startPanel(state)
+  if (!summary || summary.broken || !needsKind(summary)) return start
+  const box = el('div')
+  void import('./rare-panels.ts').then(async ({ kindPanel }) =>
+    box.replaceWith(await kindPanel(start)),
+  )
   return box
 }
 
@@ -238,12 +251,7 @@ function passedWords({ lab, passedLabs, labResults }: LabState): string | null {
 
 function nextLesson(lab: string | null): HTMLElement {
   const link = el('a', { class: 'btn', hidden: true })
-  void import('../lab-state/course-lessons.ts').then(async ({ stepAfter }) => {
-    const lesson = lab === null ? undefined : await stepAfter(lab)
-    if (!lesson) return
-    setAttributes(link, { href: lesson.href, hidden: false })
-    setText(link, `${lesson.label}: ${lesson.title}`)
-  })
+  void import('./rare-panels.ts').then(({ linkToNext }) => linkToNext(link, lab))
   return link
 }
 

@@ -1,8 +1,10 @@
-/** The words of the dock for a missing server or session, a lab with a mistake, and other running labs. Loaded on demand. */
+/** The words of the dock for a missing server or session, a lab with a mistake, a machine without kind, and other running labs. Loaded on demand. */
 import type { LabListing } from '../../wire/server-api.ts'
-import { coded, el } from '../elements/dom.ts'
+import { coded, el, setAttributes, setText } from '../elements/dom.ts'
+import { stepAfter } from '../lab-state/course-lessons.ts'
 import { labState } from '../lab-state/store.ts'
 
+export { kindPanel, tellMissing } from './kind-support.ts'
 export { otherRun } from './other-run.ts'
 
 export const noServer = (): readonly HTMLElement[] => [
@@ -50,4 +52,12 @@ export function brokenLab({ id, broken }: LabListing): readonly HTMLElement[] {
     el('p', {}, ...coded(broken.message)),
     el('p', {}, ...coded(broken.hint)),
   ]
+}
+
+/** Shows `link` as the way to what follows this lab, if anything does. */
+export async function linkToNext(link: HTMLElement, lab: string | null) {
+  const lesson = lab === null ? undefined : await stepAfter(lab)
+  if (!lesson) return
+  setAttributes(link, { href: lesson.href, hidden: false })
+  setText(link, `${lesson.label}: ${lesson.title}`)
 }

@@ -169,9 +169,11 @@ export function installationOf({ installing, lab, run }: LabState): Installation
   return run === null && lab !== null ? installing[lab] : undefined
 }
 
-/** Returns the engine that the reader has chosen, if the page's lab can run on it; otherwise the default engine. */
+/** Returns the engine that the reader has chosen, if the page's lab can run on it; otherwise the lab's own. */
 export function engineOf({ engine, labs, lab }: LabState): EngineName {
-  return labs.find(({ id }) => id === lab)?.engines.includes(engine) ? engine : 'namespaces'
+  const { engines = [] } = labs.find(({ id }) => id === lab) ?? {}
+  if (engines.includes(engine)) return engine
+  return engines.join() === 'kind' ? 'kind' : 'namespaces'
 }
 
 type Listener = (state: LabState, before: LabState) => void

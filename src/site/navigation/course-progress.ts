@@ -7,10 +7,12 @@ class CourseProgress extends HTMLElement {
 
   connectedCallback() {
     this.#abort = new AbortController()
-    const labs = (this.dataset.labs ?? '').split(' ').filter(Boolean)
+    const always = (this.dataset.labs ?? '').split(' ').filter(Boolean)
+    const onKind = (this.dataset.kind ?? '').split(' ')
     const words = this.querySelector('.words')
     subscribe(({ session, passedLabs }) => {
       if (session !== 'open' || !words) return
+      const labs = [...always, ...onKind.filter((lab) => passedLabs.includes(lab))]
       const done = labs.filter((lab) => passedLabs.includes(lab)).length
       setText(words, `${done} of ${labs.length} labs`)
       this.style.setProperty('--share', String(labs.length === 0 ? 0 : done / labs.length))

@@ -91,6 +91,26 @@ test('the lab of a split lesson is listed once', () => {
   expect(module).toMatchObject({ labs: { done: 1, of: 1 }, passed: [{ title: 'A' }] })
 })
 
+test('a lab that needs kind counts only once it is passed, and reading its lesson is enough', () => {
+  const lesson = { id: 'mesh', href: '/mesh/', title: 'Mesh', lab: undefined, questions: [] }
+  const withKind = [...course, { label: 'Mesh', lessons: [{ ...lesson, kindLab: 'mesh' }] }]
+  const read = { id: 'mesh', seenAt: T(1), lastSeenAt: T(1), doneAt: T(1) }
+  const reader = { ...known, passedLabs: ['tour', 'quorum'], lessons: [read] }
+  expect(certificateOf(withKind, reader, () => 1)).toMatchObject({
+    complete: true,
+    tallies: { labs: { done: 2, of: 2 }, lessons: { done: 3 } },
+  })
+  const passedLabs = [...reader.passedLabs, 'mesh']
+  const labResults = [...known.labResults, { lab: 'mesh', score: 5, max: 5, at: T(5) }]
+  const { tallies, modules } = certificateOf(
+    withKind,
+    { ...reader, passedLabs, labResults },
+    () => 1,
+  )
+  expect(tallies.labs).toEqual({ done: 3, of: 3 })
+  expect(modules.at(-1)?.passed).toEqual([{ title: 'Mesh', score: 5, max: 5, at: T(5) }])
+})
+
 test('a certificate does not need an elective lab, and an elective does not replace another lab', () => {
   const lesson = (lab: string) => ({ id: lab, href: `/${lab}/`, title: lab, lab, questions: [] })
   const lessons = [lesson('drills'), lesson('upgrade')]

@@ -6,6 +6,7 @@ import {
   type OutlineModule,
   type Tallies,
   type Tally,
+  asCounted,
   oneForEachLab,
   standingOf,
   talliesOf,
@@ -58,7 +59,8 @@ function isComplete(course: CourseOutline, { passedLabs }: Known): boolean {
 }
 
 function certifiedModule({ label, lessons }: OutlineModule, known: Known): CertifiedModule {
-  const passed = oneForEachLab(lessons).flatMap((lesson): PassedLab[] => {
+  const counted = lessons.map((lesson) => asCounted(lesson, known))
+  const passed = oneForEachLab(counted).flatMap((lesson): PassedLab[] => {
     const { standing, result } = standingOf(lesson, known)
     if (standing !== 'done' || !result) return []
     const { score, max, at } = result

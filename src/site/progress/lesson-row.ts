@@ -2,10 +2,11 @@
 import { counted } from '../../lib/words.ts'
 import { el, setAttributes, setText } from '../elements/dom.ts'
 import type { LabState } from '../lab-state/store.ts'
-import { type LessonStanding, type OutlineLesson, standingOf } from './outline.ts'
+import { type LessonStanding, type OutlineLesson, asCounted, standingOf } from './outline.ts'
 import { labPoints, pointsWords, solutionWords } from './words.ts'
 
-export function renderLesson(row: Element, lesson: OutlineLesson, state: LabState) {
+export function renderLesson(row: Element, listed: OutlineLesson, state: LabState) {
+  const lesson = asCounted(listed, state)
   const { standing, result, questions, solution } = standingOf(lesson, state)
   setAttributes(row, { 'data-standing': standing })
   const words = row.querySelector('.standing')

@@ -16,6 +16,8 @@ export interface OutlineLesson extends SplitFacts {
   readonly href: string
   readonly title: string
   readonly lab: string | undefined
+  /** Set in place of `lab` if only the engine kind runs the lab. See `asCounted`. */
+  readonly kindLab?: string | undefined
   /** Ids of the lesson's knowledge questions. */
   readonly questions: readonly string[]
 }
@@ -49,6 +51,11 @@ export interface Known {
   readonly solutions: readonly SolutionProgress[]
 }
 
+/** A lab that needs kind counts only for a learner who has passed it. For all others, its lesson has no lab. */
+export function asCounted(lesson: OutlineLesson, { passedLabs }: Known): OutlineLesson {
+  return passedLabs.includes(lesson.kindLab ?? '') ? { ...lesson, lab: lesson.kindLab } : lesson
+}
+
 export type Standing = 'done' | 'started' | 'open'
 
 export interface LessonStanding {
@@ -64,7 +71,8 @@ export interface LessonStanding {
  * Returns the learner's state in a lesson. A lesson with a lab is done when the lab was passed. A lesson without a lab
  * is done when it was read to its end.
  */
-export function standingOf(lesson: OutlineLesson, known: Known): LessonStanding {
+export function standingOf(listed: OutlineLesson, known: Known): LessonStanding {
+  const lesson = asCounted(listed, known)
   const seen = known.lessons.find(({ id }) => id === lesson.id)
   const whole = lesson.firstPart ?? lesson.id
   // Before a lesson was split, the end of its first part was the end of all parts.
@@ -141,7 +149,7 @@ export function talliesOf(
   pointsOf: (lab: string) => number,
 ): Tallies {
   const standings = lessons.map((lesson) => standingOf(lesson, known))
-  const withLab = oneForEachLab(lessons).map((each) => ({
+  const withLab = oneForEachLab(lessons.map((each) => asCounted(each, known))).map((each) => ({
     lab: each.lab,
     ...standingOf(each, known),
   }))
