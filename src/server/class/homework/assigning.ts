@@ -1,7 +1,7 @@
 /** What instructors do with assignments. Each change is written to the class's log. */
-import { DAY_MS, iso } from '../../../lib/time.ts'
-import { loadLab, requireEngine } from '../../../grading/labs/load.ts'
+import { loadLab, requireSharedEngine } from '../../../grading/labs/load.ts'
 import { HalabError } from '../../../lib/errors.ts'
+import { DAY_MS, iso } from '../../../lib/time.ts'
 import { clockWords } from '../../../lib/words.ts'
 import { isFar } from '../../../wire/days-api.ts'
 import type {
@@ -50,7 +50,7 @@ export function createAssigning(sources: Sources): Assigning {
 
   async function assigned(record: ClassRecord, lab: string): Promise<AssignedLab> {
     const { spec } = await loadLab(root, lab)
-    requireEngine(spec, 'namespaces')
+    requireSharedEngine(spec)
     requireAllowed({ lab }, record, course)
     const lesson = course.find((each) => each.lab === lab)?.id
     if (lesson === undefined)
