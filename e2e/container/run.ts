@@ -1,7 +1,7 @@
 /**
  * Builds the image of `Dockerfile` with a real container engine, and runs the browser tests of this folder against it.
  *
- *   npm run tool -- e2e/container/run.ts [compose | launcher]
+ *   npm run tool -- e2e/container/run.ts [compose | launcher | lan.container]
  */
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'

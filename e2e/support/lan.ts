@@ -10,13 +10,16 @@ import { settings } from '../../playwright.config.ts'
 import { type Halab, type HalabOptions, startHalab } from './halab.ts'
 import { SERVER_ADDRESS, startRoomNetwork } from './room-network.ts'
 
-export interface Lan extends AsyncDisposable {
-  readonly halab: Halab
-  readonly origin: string
+export interface Devices extends AsyncDisposable {
   /** Opens the address on a new device, which has cookies of its own and accepts the certificate. */
   device(address: string, options?: BrowserContextOptions): Promise<Page>
   /** The errors in the consoles of all devices. */
   readonly complaints: string[]
+}
+
+export interface Lan extends Devices {
+  readonly halab: Halab
+  readonly origin: string
 }
 
 export async function startLan(options: HalabOptions = {}): Promise<Lan> {
@@ -25,13 +28,25 @@ export async function startLan(options: HalabOptions = {}): Promise<Lan> {
   const args = ['--lan', ...(options.args ?? [])]
   const halab = await startHalab({ ...options, args, within: network.atServer })
   stack.defer(() => halab.stop())
+  const devices = stack.use(await startDevices(network.inRoom))
+  const started = stack.move()
+  return {
+    ...devices,
+    halab,
+    origin: `https://${SERVER_ADDRESS}:${halab.port}`,
+    [Symbol.asyncDispose]: () => started.disposeAsync(),
+  }
+}
 
+/** Starts the Chromium. `inRoom` are the words that run a command in its namespace. */
+export async function startDevices(inRoom: readonly string[]): Promise<Devices> {
+  await using stack = new AsyncDisposableStack()
   const folder = await mkdtemp(join(tmpdir(), 'halab-lan-'))
   stack.defer(() => rm(folder, { recursive: true }))
   const { launchOptions, viewport, reducedMotion } = settings.use ?? {}
   // Playwright talks to Chromium through pipes, which reach into the namespace.
   const executablePath = join(folder, 'chromium')
-  const script = `#!/bin/sh\nexec ${network.inRoom.join(' ')} "$REAL_CHROMIUM" "$@"\n`
+  const script = `#!/bin/sh\nexec ${inRoom.join(' ')} "$REAL_CHROMIUM" "$@"\n`
   await writeFile(executablePath, script, { mode: 0o755 })
   const browser = await chromium.launch({
     executablePath,
@@ -43,8 +58,6 @@ export async function startLan(options: HalabOptions = {}): Promise<Lan> {
   const complaints: string[] = []
   const started = stack.move()
   return {
-    halab,
-    origin: `https://${SERVER_ADDRESS}:${halab.port}`,
     complaints,
     async device(address, more) {
       // Chromium's headless shell has no page with a warning. This option stands for the click on it.
