@@ -62,7 +62,7 @@ const USES: Readonly<Record<string, RegExp>> = {
   kubeadm: /^src\/lab\/(kubelet\/cri|blueprint\/kubeadm|agent\/boot\/empty)\//,
   lti: /^src\/(server|site|cli\/commands)\/lti\/|^src\/server\/outgoing\/|^e2e\/lti\//,
   container:
-    /^(Dockerfile|\.dockerignore|compose\.yaml)$|^(src\/launcher|e2e\/container|deploy\/seccomp)\/|^deploy\/compose|^src\/server\/(addresses|guard|listen)\.ts$|^src\/lab\/engines\/namespaces\/enter\.sh$/,
+    /^(Dockerfile|\.dockerignore|compose\.yaml)$|^(src\/launcher|e2e\/container|deploy\/seccomp)\/|^deploy\/compose|^src\/server\/((addresses|guard|listen)\.ts$|lan\/)|^src\/lab\/engines\/namespaces\/enter\.sh$/,
   kind: /^src\/lab\/engines\/kind\/|^e2e\/kind\//,
   pods: /^src\/(lab\/engines\/pods|install\/(in-cluster|image)|cli\/commands\/cluster)\/|^(deploy|e2e\/pods)\//,
 }
