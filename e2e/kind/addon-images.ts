@@ -30,7 +30,7 @@ const INJECTOR = [
   ...['limits', 'log', 'main', 'namespaces'].map(
     (name) => `src/lab/kubelet/linkerd-injector/${name}.ts`,
   ),
-  ...['injection', 'names', 'proxy', 'values'].map(
+  ...['injection', 'names', 'proxy', 'proxy-environment', 'values'].map(
     (name) => `src/lab/blueprint/linkerd/${name}.ts`,
   ),
 ]

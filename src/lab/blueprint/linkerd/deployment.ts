@@ -2,64 +2,68 @@
  * Creates a Deployment of Linkerd's control plane. This file contains the parts that identity, destination and
  * proxy-injector have in common.
  */
-import { BY_CLI, COMPONENT, metadataOf, OPAQUE_PORTS, PROXY_VERSION, WORKLOAD_NS } from './names.ts'
-import type { Manifest } from './objects.ts'
-import { proxySpec } from './proxy.ts'
+import type { PemPair } from '../certificates.ts'
+import { API_ACCESS, controllerContainer, type ControllerContainer } from './controller.ts'
 import {
-  LINKERD_NAMESPACE,
-  resourcesOf,
-  type LinkerdValues,
-  type ResourceValues,
-} from './values.ts'
+  BY_CLI,
+  checksumOf,
+  COMPONENT,
+  labelsOf,
+  OPAQUE_PORTS,
+  PROXY_VERSION,
+  TRUST_ROOT,
+  WORKLOAD_NS,
+  workloadMetadataOf,
+} from './names.ts'
+import type { Manifest } from './objects.ts'
+import type { Variables } from './proxy-environment.ts'
+import { proxySpec } from './proxy.ts'
+import { LINKERD_NAMESPACE, type LinkerdValues } from './values.ts'
 
 interface Controller {
   readonly component: 'identity' | 'destination' | 'proxy-injector'
-  readonly containers: readonly ControllerContainer[]
+  readonly containers: readonly ServerContainer[]
   readonly volumes: readonly object[]
   /** Inbound ports whose traffic the proxy forwards without inspecting it. */
   readonly opaquePorts?: string
+  /** Variables of the proxy that differ from those in other Pods. */
+  readonly proxy?: Variables
+  readonly trustAnchor: string
+  /** Certificates of the component's webhooks. Their checksum makes an upgrade with new ones replace the Pods. */
+  readonly serves?: readonly PemPair[]
 }
 
-interface ControllerContainer {
-  readonly name: string
-  readonly command?: readonly string[]
-  readonly args: readonly string[]
-  /** Container ports by name. The port `admin` serves the probes. */
-  readonly ports: Readonly<Record<string, number>> & { readonly admin: number }
-  /** Path of the liveness probe. `/ping` if absent. */
-  readonly livePath?: string
-  readonly resources?: ResourceValues
-  readonly volumeMounts: readonly object[]
+interface ServerContainer extends ControllerContainer {
+  /** Container ports by name. The port whose name ends in `-admin` serves the probes. */
+  readonly ports: Readonly<Record<string, number>>
+  /** How the probes name their port, and the path of the liveness probe. Its number and `/ping` if absent. */
+  readonly probes?: { readonly port: string; readonly livePath: string }
 }
+
+/** The ports of API servers. Controllers must reach them before their proxy works. */
+const API_PORTS = '443,6443'
 
 export function controllerDeployment(values: LinkerdValues, controller: Controller): Manifest {
-  const { component, opaquePorts } = controller
-  const name = `linkerd-${component}`
-  const metadata = metadataOf(name, component)
-  const labels = { ...metadata.labels, 'linkerd.io/proxy-deployment': name }
+  const { component, opaquePorts, trustAnchor, serves } = controller
+  const metadata = workloadMetadataOf(component)
+  const labels = { ...labelsOf(component), 'linkerd.io/proxy-deployment': metadata.name }
   return {
     apiVersion: 'apps/v1',
     kind: 'Deployment',
-    metadata: {
-      ...metadata,
-      labels: {
-        'app.kubernetes.io/name': component,
-        'app.kubernetes.io/part-of': 'Linkerd',
-        'app.kubernetes.io/version': values.linkerdVersion,
-        ...metadata.labels,
-      },
-    },
+    metadata,
     spec: {
       replicas: values.controllerReplicas,
       revisionHistoryLimit: 10,
       selector: {
         matchLabels: component === 'proxy-injector' ? { [COMPONENT]: component } : labels,
       },
-      strategy: { type: 'RollingUpdate', ...values.deploymentStrategy },
+      strategy: values.deploymentStrategy,
       template: {
         metadata: {
           annotations: {
+            ...(serves && { 'checksum/config': checksumOf(serves.map(({ cert }) => cert).join()) }),
             ...BY_CLI,
+            [TRUST_ROOT]: checksumOf(trustAnchor.trim()),
             [PROXY_VERSION]: values.linkerdVersion,
             'cluster-autoscaler.kubernetes.io/safe-to-evict': 'true',
             'config.linkerd.io/default-inbound-policy': 'all-unauthenticated',
@@ -78,7 +82,13 @@ function podSpec(values: LinkerdValues, { component, ...controller }: Controller
   // Proxies get their certificates from the component identity. In identity's own Pod, the proxy is therefore a regular
   // container. As a sidecar, it would have to be ready before identity starts.
   const isFirst = component === 'identity'
-  const { init, proxy, volumes } = proxySpec(values, isFirst ? 'container' : 'sidecar')
+  const { init, proxy, volumes } = proxySpec(values, {
+    how: isFirst ? 'container' : 'sidecar',
+    containers,
+    skippedPorts: API_PORTS,
+    variables: controller.proxy ?? {},
+    capabilities: { proxy: { drop: ['ALL'] } },
+  })
   return {
     nodeSelector: { 'kubernetes.io/os': 'linux' },
     ...(values.enablePodAntiAffinity && { affinity: { podAntiAffinity: apart(component) } }),
@@ -87,7 +97,7 @@ function podSpec(values: LinkerdValues, { component, ...controller }: Controller
     initContainers: isFirst ? [init] : [init, proxy],
     securityContext: { seccompProfile: { type: 'RuntimeDefault' } },
     serviceAccountName: `linkerd-${component}`,
-    volumes: [...controller.volumes, API_ACCESS, ...volumes],
+    volumes: [...controller.volumes, API_ACCESS, volumes.lock, volumes.token, volumes.certificate],
   }
 }
 
@@ -112,68 +122,21 @@ function apart(component: string): object {
   }
 }
 
-/**
- * The volume with the credentials for the API. Kubernetes would mount it automatically, but the Pod has turned that
- * off.
- */
-const API_ACCESS = {
-  name: 'kube-api-access',
-  projected: {
-    defaultMode: 0o644,
-    sources: [
-      { serviceAccountToken: { expirationSeconds: 3607, path: 'token' } },
-      { configMap: { name: 'kube-root-ca.crt', items: [{ key: 'ca.crt', path: 'ca.crt' }] } },
-      {
-        downwardAPI: {
-          items: [
-            { path: 'namespace', fieldRef: { apiVersion: 'v1', fieldPath: 'metadata.namespace' } },
-          ],
-        },
-      },
-    ],
-  },
-}
-
-function containerOf(values: LinkerdValues, container: ControllerContainer): object {
-  const { name, command, args, livePath = '/ping', resources, volumeMounts } = container
-  const { admin, ...ports } = container.ports
-  return {
+function containerOf(values: LinkerdValues, container: ServerContainer) {
+  const ports = Object.entries(container.ports).map(([name, containerPort]) => ({
+    containerPort,
     name,
-    image: `${values.controllerImage}:${values.linkerdVersion}`,
-    imagePullPolicy: 'IfNotPresent',
-    ...(command && { command }),
-    args,
+  }))
+  const admin = ports.find(({ name }) => name.endsWith('-admin'))?.containerPort ?? 0
+  const { port, livePath } = container.probes ?? { port: admin, livePath: '/ping' }
+  return {
+    ...controllerContainer(values, container),
+    ports,
     livenessProbe: {
-      httpGet: { path: livePath, port: admin },
+      httpGet: { path: livePath, port },
       initialDelaySeconds: 10,
       timeoutSeconds: 1,
     },
-    ports: [
-      ...Object.entries(ports).map(([port, containerPort]) => ({ containerPort, name: port })),
-      // The name is shortened, because port names have at most 15 characters.
-      { containerPort: admin, name: `${name.replace('proxy-', '').slice(0, 9)}-admin` },
-    ],
-    readinessProbe: {
-      failureThreshold: 7,
-      httpGet: { path: '/ready', port: admin },
-      timeoutSeconds: 1,
-    },
-    ...(resources && resourcesOf(resources)),
-    securityContext: {
-      allowPrivilegeEscalation: false,
-      capabilities: { drop: ['ALL'] },
-      readOnlyRootFilesystem: true,
-      runAsNonRoot: true,
-      runAsUser: values.controllerUID,
-      seccompProfile: { type: 'RuntimeDefault' },
-    },
-    volumeMounts: [
-      ...volumeMounts,
-      {
-        mountPath: '/var/run/secrets/kubernetes.io/serviceaccount',
-        name: API_ACCESS.name,
-        readOnly: true,
-      },
-    ],
+    readinessProbe: { failureThreshold: 7, httpGet: { path: '/ready', port }, timeoutSeconds: 1 },
   }
 }

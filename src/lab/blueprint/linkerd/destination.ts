@@ -3,7 +3,9 @@
  * write. It consists of three containers in one Pod.
  */
 import type { LinkerdCertificates } from './certificates.ts'
+import { LOG_FLAGS } from './controller.ts'
 import { controllerDeployment } from './deployment.ts'
+import { labelsOf, PART_OF_LINKERD } from './names.ts'
 import { budget, role, service, serviceAccount, type Manifest } from './objects.ts'
 import { LINKERD_NAMESPACE, type LinkerdValues } from './values.ts'
 import { webhookObjects } from './webhook.ts'
@@ -33,12 +35,13 @@ export function destinationObjects(
     service('linkerd-dst-headless', 'destination', { name: 'grpc', port: 8086, headless: true }),
     service('linkerd-policy', 'destination', { name: 'grpc', port: 8090, headless: true }),
     ...budget('linkerd-dst', 'destination', values),
-    deployment(values),
+    deployment(values, certificates),
     ...validators(values, certificates),
   ]
 }
 
 function roles(): Manifest[] {
+  const labels = { ...PART_OF_LINKERD, ...labelsOf('destination') }
   return [
     ...role('destination', {
       kind: 'ClusterRole',
@@ -65,6 +68,7 @@ function roles(): Manifest[] {
       kind: 'ClusterRole',
       name: 'linkerd-policy',
       binding: 'linkerd-destination-policy',
+      labels,
       rules: [
         { apiGroups: [''], resources: ['pods'], verbs: READ },
         { apiGroups: ['apps'], resources: ['deployments'], verbs: ['get'] },
@@ -88,6 +92,7 @@ function roles(): Manifest[] {
       kind: 'Role',
       name: 'remote-discovery',
       binding: 'linkerd-destination-remote-discovery',
+      labels,
       rules: [{ apiGroups: [''], resources: ['secrets'], verbs: READ }],
     }),
   ]
@@ -131,11 +136,14 @@ function validators(
   ]
 }
 
-function deployment(values: LinkerdValues): Manifest {
-  const common = ['-log-level=info', '-log-format=plain', '-enable-pprof=false']
+function deployment(values: LinkerdValues, certificates: LinkerdCertificates): Manifest {
+  const keepAlive = { interval: { seconds: 10 }, timeout: { seconds: 3 }, while_idle: true }
   const tls = (name: string) => [{ mountPath: '/var/run/linkerd/tls', name, readOnly: true }]
   return controllerDeployment(values, {
     component: 'destination',
+    trustAnchor: certificates.trustAnchor,
+    serves: [certificates.profileValidator, certificates.policyValidator],
+    proxy: { DESTINATION_SVC_ADDR: 'localhost.:8086', POLICY_SVC_ADDR: 'localhost.:8090' },
     containers: [
       {
         name: 'destination',
@@ -143,22 +151,24 @@ function deployment(values: LinkerdValues): Manifest {
           'destination',
           '-addr=:8086',
           `-controller-namespace=${LINKERD_NAMESPACE}`,
+          '-outbound-transport-mode=transport-header',
           '-enable-h2-upgrade=true',
+          ...LOG_FLAGS,
           '-enable-endpoint-slices=true',
           `-cluster-domain=${values.clusterDomain}`,
           `-identity-trust-domain=${values.clusterDomain}`,
           `-default-opaque-ports=${values.proxy.opaquePorts}`,
           '-enable-ipv6=false',
-          ...common,
+          '-enable-pprof=false',
+          `--meshed-http2-client-params=${JSON.stringify({ keep_alive: keepAlive })}`,
         ],
-        ports: { 'dest-grpc': 8086, admin: 9996 },
+        ports: { 'dest-grpc': 8086, 'dest-admin': 9996 },
         resources: values.destinationResources,
-        volumeMounts: [],
       },
       {
         name: 'sp-validator',
-        args: ['sp-validator', ...common],
-        ports: { 'sp-validator': 8443, admin: 9997 },
+        args: ['sp-validator', ...LOG_FLAGS, '-enable-pprof=false'],
+        ports: { 'sp-validator': 8443, 'spval-admin': 9997 },
         resources: values.spValidatorResources,
         volumeMounts: tls('sp-tls'),
       },
@@ -174,12 +184,16 @@ function deployment(values: LinkerdValues): Manifest {
           '--server-tls-certs=/var/run/linkerd/tls/tls.crt',
           `--cluster-networks=${values.clusterNetworks}`,
           `--identity-domain=${values.clusterDomain}`,
+          `--cluster-domain=${values.clusterDomain}`,
           '--default-policy=all-unauthenticated',
           '--log-level=info',
           '--log-format=plain',
+          `--default-opaque-ports=${values.proxy.opaquePorts}`,
+          '--global-egress-network-namespace=linkerd-egress',
+          '--probe-networks=0.0.0.0/0,::/0',
         ],
-        ports: { 'policy-grpc': 8090, 'policy-https': 9443, admin: 9990 },
-        livePath: '/live',
+        ports: { 'policy-grpc': 8090, 'policy-admin': 9990, 'policy-https': 9443 },
+        probes: { port: 'policy-admin', livePath: '/live' },
         volumeMounts: tls('policy-tls'),
       },
     ],

@@ -2,9 +2,10 @@
  * The component heartbeat, a daily job that checks for newer versions of Linkerd. In a lab, its container is simulated,
  * so it checks nothing.
  */
-import { BY_CLI, COMPONENT, metadataOf, WORKLOAD_NS } from './names.ts'
-import { role, serviceAccount, type Manifest } from './objects.ts'
-import { LINKERD_NAMESPACE, resourcesOf, type LinkerdValues } from './values.ts'
+import { API_ACCESS, controllerContainer, LOG_FLAGS } from './controller.ts'
+import { BY_CLI, COMPONENT, OF_CONTROL_PLANE, WORKLOAD_NS, workloadMetadataOf } from './names.ts'
+import { READ_CONFIG, role, serviceAccount, type Manifest } from './objects.ts'
+import { LINKERD_NAMESPACE, type LinkerdValues } from './values.ts'
 
 const NAME = 'linkerd-heartbeat'
 
@@ -14,11 +15,13 @@ export function heartbeatObjects(values: LinkerdValues): Manifest[] {
     ...role('heartbeat', {
       kind: 'Role',
       name: NAME,
-      rules: [{ apiGroups: [''], resources: ['configmaps'], verbs: ['get'] }],
+      labels: OF_CONTROL_PLANE,
+      rules: [READ_CONFIG],
     }),
     ...role('heartbeat', {
       kind: 'ClusterRole',
       name: NAME,
+      labels: OF_CONTROL_PLANE,
       rules: [
         { apiGroups: [''], resources: ['namespaces'], verbs: ['list'] },
         { apiGroups: ['linkerd.io'], resources: ['serviceprofiles'], verbs: ['list'] },
@@ -27,7 +30,7 @@ export function heartbeatObjects(values: LinkerdValues): Manifest[] {
     {
       apiVersion: 'batch/v1',
       kind: 'CronJob',
-      metadata: metadataOf(NAME, 'heartbeat'),
+      metadata: workloadMetadataOf('heartbeat'),
       spec: {
         concurrencyPolicy: 'Replace',
         schedule: daily(new Date(Date.now() + BEGINS_MS)),
@@ -52,15 +55,22 @@ function podTemplate(values: LinkerdValues): object {
       nodeSelector: { 'kubernetes.io/os': 'linux' },
       serviceAccountName: NAME,
       restartPolicy: 'Never',
+      automountServiceAccountToken: false,
+      securityContext: { seccompProfile: { type: 'RuntimeDefault' } },
       containers: [
-        {
+        controllerContainer(values, {
           name: 'heartbeat',
-          image: `${values.controllerImage}:${values.linkerdVersion}`,
-          imagePullPolicy: 'IfNotPresent',
-          args: ['heartbeat', `-controller-namespace=${LINKERD_NAMESPACE}`, '-log-level=info'],
-          ...resourcesOf(values.heartbeatResources),
-        },
+          args: [
+            'heartbeat',
+            `-controller-namespace=${LINKERD_NAMESPACE}`,
+            ...LOG_FLAGS,
+            `-prometheus-url=http://prometheus.linkerd-viz.svc.${values.clusterDomain}:9090`,
+          ],
+          withoutProxy: 'this Pod has no proxy',
+          resources: values.heartbeatResources,
+        }),
       ],
+      volumes: [API_ACCESS],
     },
   }
 }

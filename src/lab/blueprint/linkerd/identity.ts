@@ -1,5 +1,6 @@
 /** The component identity. It signs the certificates of proxies with the issuer's key. */
 import type { LinkerdCertificates } from './certificates.ts'
+import { LOG_FLAGS } from './controller.ts'
 import { controllerDeployment } from './deployment.ts'
 import { metadataOf } from './names.ts'
 import { base64, budget, role, service, serviceAccount, type Manifest } from './objects.ts'
@@ -36,21 +37,25 @@ export function identityObjects(
     ...budget('linkerd-identity', 'identity', values),
     controllerDeployment(values, {
       component: 'identity',
+      trustAnchor,
+      proxy: { INBOUND_PORTS_REQUIRE_TLS: '8080', IDENTITY_SVC_ADDR: 'localhost.:8080' },
       containers: [
         {
           name: 'identity',
           args: [
             'identity',
-            '-log-level=info',
-            '-log-format=plain',
+            ...LOG_FLAGS,
             `-controller-namespace=${LINKERD_NAMESPACE}`,
             `-identity-trust-domain=${values.clusterDomain}`,
             '-identity-issuance-lifetime=24h0m0s',
             '-identity-clock-skew-allowance=20s',
             '-identity-scheme=linkerd.io/tls',
             '-enable-pprof=false',
+            '-kube-apiclient-qps=100',
+            '-kube-apiclient-burst=200',
           ],
-          ports: { 'ident-grpc': 8080, admin: 9990 },
+          withoutProxy: 'the proxy needs a certificate from this container',
+          ports: { 'ident-grpc': 8080, 'ident-admin': 9990 },
           resources: values.identityResources,
           volumeMounts: [
             { mountPath: '/var/run/linkerd/identity/issuer', name: 'identity-issuer' },

@@ -116,6 +116,16 @@ test('the proxy is a native sidecar everywhere except in identity, which must st
   ])
 })
 
+test('the Secret for `linkerd upgrade` has the certificates, and only the settings that --ha changes', () => {
+  const overrides = (ha: boolean) => {
+    const secret = objects(ha).find(({ metadata }) => metadata.name === 'linkerd-config-overrides')
+    const [data = ''] = Object.values(secret?.['data'] as Record<string, string>)
+    return JSON.parse(atob(data)) as Record<string, unknown>
+  }
+  expect(Object.keys(overrides(false))).toEqual(['identity', 'identityTrustAnchorsPEM'])
+  expect(overrides(true)['deploymentStrategy']).toEqual({ rollingUpdate: { maxUnavailable: 1 } })
+})
+
 test('port names are valid in the Kubernetes API', () => {
   const ports = JSON.stringify(objects(true)).matchAll(/"containerPort":\d+,"name":"([^"]+)"/g)
   for (const [, name = ''] of ports) expect(name).toMatch(/^[a-z0-9-]{1,15}$/)

@@ -3,15 +3,17 @@
  * https://github.com/linkerd/linkerd2/tree/version-2.20/charts/linkerd-control-plane
  *
  * They are written in TypeScript and not as YAML templates, because the injector needs the same definition of the
- * proxy, and `linkerd-config` needs the same settings. Linkerd's real programs need more: see released.ts.
+ * proxy, and `linkerd-config` needs the same settings. Linkerd's real programs get the charts' own objects: see released.ts.
+ * e2e/kind/charts.test.ts compares the two.
  */
+import { configObjects } from './config.ts'
+import { resourceDefinitions } from './definitions.ts'
 import { destinationObjects } from './destination.ts'
 import { heartbeatObjects } from './heartbeat.ts'
 import { identityObjects } from './identity.ts'
 import { injectorObjects } from './injector.ts'
-import { metadataOf } from './names.ts'
 import { namespace, type LinkerdOptions, type Manifest } from './objects.ts'
-import { linkerdValues, type LinkerdValues } from './values.ts'
+import { linkerdValues } from './values.ts'
 
 export { linkerdCertificates } from './certificates.ts'
 export { INJECT } from './names.ts'
@@ -23,23 +25,11 @@ export function linkerdObjects({ ha, certificates }: LinkerdOptions): Manifest[]
   const values = linkerdValues({ ha })
   return [
     namespace(),
-    config(values),
+    ...resourceDefinitions(),
+    ...configObjects(values, certificates),
     ...identityObjects(values, certificates),
     ...destinationObjects(values, certificates),
     ...injectorObjects(values, certificates),
     ...heartbeatObjects(values),
   ]
-}
-
-/**
- * Returns the ConfigMap with Linkerd's settings. `values` is written as JSON, which is also YAML, so that the labs'
- * injector can read it with Node.js alone.
- */
-function config(values: LinkerdValues): Manifest {
-  return {
-    apiVersion: 'v1',
-    kind: 'ConfigMap',
-    metadata: metadataOf('linkerd-config', 'controller'),
-    data: { values: `${JSON.stringify(values, null, 2)}\n` },
-  }
 }

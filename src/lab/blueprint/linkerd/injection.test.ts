@@ -9,7 +9,10 @@ const pod = (annotation?: string, more: Candidate['spec'] = {}): Candidate => ({
   spec: { containers: [{ name: 'web' }], ...more },
 })
 const ask = (object: Candidate, more: Partial<Question> = {}) =>
-  decide({ kind: 'Pod', namespace: 'shop', object, around: {}, ...more }, values)
+  decide(
+    { kind: 'Pod', namespace: 'shop', object, around: {}, trustAnchors: 'abc', ...more },
+    values,
+  )
 const within = (annotation: string) => ({ around: { [INJECT]: annotation } })
 
 test.each([
@@ -74,6 +77,40 @@ test('a Pod is labelled with the Deployment that it belongs to', () => {
     op: 'add',
     path: '/metadata/labels/linkerd.io~1proxy-deployment',
     value: 'web-api',
+  })
+})
+
+test('a Pod inherits the annotation of its namespace, and gets the checksum of the trust anchors', () => {
+  const annotations = ask(pod(), within('enabled')).patch.map(({ path, value }) => [path, value])
+  expect(Object.fromEntries(annotations)).toMatchObject({
+    '/metadata/annotations/linkerd.io~1inject': 'enabled',
+    // The SHA-256 of "abc".
+    '/metadata/annotations/linkerd.io~1trust-root-sha256':
+      'ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad',
+  })
+})
+
+test('the proxy gets the ports, the mode and the capabilities of its Pod', () => {
+  const capabilities = { add: ['CHOWN'], drop: ['NET_RAW', 'KILL'] }
+  const db = {
+    name: 'db',
+    ports: [{ containerPort: 5432 }, { containerPort: 10_000 }],
+    livenessProbe: { httpGet: { port: 81 } },
+    readinessProbe: { httpGet: { port: 'named' } },
+    securityContext: { capabilities },
+  }
+  const [init, proxy] = ask(pod('ingress', { containers: [db] })).patch.slice(-2)
+  expect(init?.value).toMatchObject({
+    securityContext: { capabilities: { add: ['NET_ADMIN', 'NET_RAW', 'CHOWN'], drop: ['KILL'] } },
+  })
+  expect(proxy?.value).toMatchObject({
+    securityContext: { capabilities },
+    env: expect.arrayContaining([
+      { name: 'LINKERD2_PROXY_INBOUND_PORTS', value: '10000,5432,81' },
+      { name: 'LINKERD2_PROXY_INBOUND_PORTS_DISABLE_PROTOCOL_DETECTION', value: '5432' },
+      { name: 'LINKERD2_PROXY_INGRESS_MODE', value: 'true' },
+      { name: 'LINKERD2_PROXY_IDENTITY_TRUST_ANCHORS', value: 'abc\n' },
+    ]) as unknown,
   })
 })
 

@@ -4,14 +4,22 @@
  * file must not import packages, because the labs' injector runs it on a node with Node.js alone.
  */
 import {
+  checksumOf,
   CONTROL_PLANE_NS,
   CREATED_BY,
   INJECT,
   OPAQUE_PORTS,
   PROXY_VERSION,
+  TRUST_ROOT,
   WORKLOAD_NS,
 } from './names.ts'
-import { INIT_CONTAINER, PROXY_CONTAINER, proxySpec } from './proxy.ts'
+import {
+  INIT_CONTAINER,
+  PROXY_CONTAINER,
+  proxySpec,
+  SKIPPED_PORTS,
+  type ContainerPart,
+} from './proxy.ts'
 import { LINKERD_NAMESPACE, type LinkerdValues } from './values.ts'
 
 type Texts = Readonly<Record<string, string>>
@@ -37,11 +45,6 @@ export interface Candidate {
     }[]
   }
 }
-interface ContainerPart {
-  readonly name: string
-  readonly image?: string
-  readonly ports?: readonly { readonly containerPort: number }[]
-}
 
 export interface Question {
   readonly kind: string
@@ -49,6 +52,8 @@ export interface Question {
   readonly object: Candidate
   /** Annotations of the object's namespace. */
   readonly around: Texts
+  /** The mesh's trust anchors, in PEM. */
+  readonly trustAnchors: string
 }
 
 interface Operation {
@@ -98,8 +103,12 @@ function whyNot({ kind, object, around }: Question): string | null {
   return SWITCHES[decisive] === 'on' ? null : `the annotation ${INJECT} is ${decisive}`
 }
 
+function containersOf(spec: Candidate['spec']): readonly ContainerPart[] {
+  return [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])]
+}
+
 function hasProxy(spec: Candidate['spec']): boolean {
-  return [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])].some(
+  return containersOf(spec).some(
     ({ name, image }) =>
       name === PROXY_CONTAINER ||
       name === INIT_CONTAINER ||
@@ -108,18 +117,32 @@ function hasProxy(spec: Candidate['spec']): boolean {
 }
 
 function injected(
-  { namespace, object }: Question,
+  { namespace, object, around, trustAnchors }: Question,
   values: LinkerdValues,
   opaque: Texts,
 ): Operation[] {
   const { metadata, spec } = object
-  const { init, proxy, volumes } = proxySpec(values, 'sidecar')
+  const mode = metadata?.annotations?.[INJECT] || (around[INJECT] ?? '')
+  const capabilities = spec?.containers?.[0]?.securityContext?.capabilities
+  const { init, proxy, volumes } = proxySpec(values, {
+    how: 'sidecar',
+    containers: containersOf(spec),
+    skippedPorts: SKIPPED_PORTS,
+    variables: {
+      INGRESS_MODE: mode === 'ingress' ? 'true' : undefined,
+      INBOUND_PORTS_DISABLE_PROTOCOL_DETECTION: opaque[OPAQUE_PORTS] ?? values.proxy.opaquePorts,
+      IDENTITY_TRUST_ANCHORS: `${trustAnchors.trim()}\n`,
+    },
+    capabilities: { proxy: capabilities, init: capabilities },
+  })
   const list = (path: string, is: readonly object[] | undefined): Operation[] =>
     is && is.length > 0 ? [] : [{ op: 'add', path, value: [] }]
   return [
     ...additions('annotations', metadata?.annotations, {
       [CREATED_BY]: `linkerd/proxy-injector ${values.linkerdVersion}`,
+      [INJECT]: mode,
       [PROXY_VERSION]: values.linkerdVersion,
+      [TRUST_ROOT]: checksumOf(trustAnchors),
       ...opaque,
     }),
     ...additions('labels', metadata?.labels, {
@@ -128,7 +151,11 @@ function injected(
       ...workload(metadata),
     }),
     ...list('/spec/volumes', spec?.volumes),
-    ...volumes.map((value) => ({ op: 'add' as const, path: '/spec/volumes/-', value })),
+    ...Object.values(volumes).map((value) => ({
+      op: 'add' as const,
+      path: '/spec/volumes/-',
+      value,
+    })),
     ...list('/spec/initContainers', spec?.initContainers),
     // The proxy's two containers come before all other init containers, which may need the proxy for their connections.
     { op: 'add', path: '/spec/initContainers/0', value: init },
@@ -182,7 +209,7 @@ function opaquePorts({ kind, object, around }: Question, { proxy }: LinkerdValue
   const { spec } = object
   const used =
     kind === 'Pod'
-      ? [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])]
+      ? containersOf(spec)
           .flatMap(({ ports = [] }) => ports)
           .map(({ containerPort }) => String(containerPort))
           .filter((port) => known.includes(port))

@@ -1,5 +1,6 @@
 /** The component proxy-injector, a webhook that the API server calls for every new Pod and Service. */
 import type { LinkerdCertificates } from './certificates.ts'
+import { LOG_FLAGS } from './controller.ts'
 import { controllerDeployment } from './deployment.ts'
 import { COMPONENT } from './names.ts'
 import { budget, role, serviceAccount, type Manifest } from './objects.ts'
@@ -11,7 +12,7 @@ const READ = ['list', 'get', 'watch']
 
 export function injectorObjects(
   values: LinkerdValues,
-  { proxyInjector }: LinkerdCertificates,
+  { trustAnchor, proxyInjector }: LinkerdCertificates,
 ): Manifest[] {
   return [
     serviceAccount('proxy-injector'),
@@ -38,12 +39,11 @@ export function injectorObjects(
           name: 'proxy-injector',
           args: [
             'proxy-injector',
-            '-log-level=info',
-            '-log-format=plain',
+            ...LOG_FLAGS,
             `-linkerd-namespace=${LINKERD_NAMESPACE}`,
             '-enable-pprof=false',
           ],
-          ports: { 'proxy-injector': 8443, admin: 9995 },
+          ports: { 'proxy-injector': 8443, 'injector-admin': 9995 },
           resources: values.proxyInjectorResources,
           volumeMounts: [
             { mountPath: '/var/run/linkerd/config', name: 'config' },
@@ -53,6 +53,8 @@ export function injectorObjects(
         },
       ],
       opaquePorts: '8443',
+      trustAnchor,
+      serves: [proxyInjector],
       volumes: [
         { name: 'config', configMap: { name: 'linkerd-config' } },
         { name: 'trust-roots', configMap: { name: 'linkerd-identity-trust-roots' } },
@@ -64,6 +66,7 @@ export function injectorObjects(
       name: NAME,
       component: 'proxy-injector',
       port: 'proxy-injector',
+      opaque: true,
       certificate: proxyInjector,
       rules: [
         {
@@ -94,6 +97,7 @@ const NOT_OF_THE_SYSTEM = {
 }
 /**
  * Selects objects without this label. Linkerd's own Pods have such a label, so that the injector is not called for
- * them: they must be able to start without it.
+ * them: they must be able to start without it. Only the chart has this selector. `linkerd install` leaves it out, and
+ * relies on the label of Linkerd's namespace.
  */
 const without = (key: string) => ({ key, operator: 'DoesNotExist' })

@@ -2,11 +2,13 @@
 import type { LinkerdCertificates } from './certificates.ts'
 import {
   ADMISSION_WEBHOOKS,
+  BY_CLI,
   COMPONENT,
   CONTROL_PLANE_NS,
   INJECT,
   labelsOf,
   metadataOf,
+  OPAQUE_PORTS,
   type Component,
 } from './names.ts'
 import { LINKERD_NAMESPACE, type LinkerdValues } from './values.ts'
@@ -64,19 +66,26 @@ interface Role {
   readonly name: string
   /** Name of the binding. Absent if the binding has the same name as the role. */
   readonly binding?: string
+  /** Labels of the role and of its binding. Those of the component if absent. */
+  readonly labels?: Readonly<Record<string, string>>
   readonly rules: readonly object[]
+}
+
+/** The rule of a Role that allows reading Linkerd's settings. */
+export const READ_CONFIG = {
+  apiGroups: [''],
+  resources: ['configmaps'],
+  resourceNames: ['linkerd-config'],
+  verbs: ['get'],
 }
 
 /** Returns a role, and the binding that gives the role to the component's ServiceAccount. */
 export function role(
   component: Component,
-  { kind, name, binding = name, rules }: Role,
+  { kind, name, binding = name, labels = labelsOf(component), rules }: Role,
 ): Manifest[] {
   const apiGroup = 'rbac.authorization.k8s.io'
-  const metadata =
-    kind === 'ClusterRole'
-      ? { labels: labelsOf(component) }
-      : { namespace: LINKERD_NAMESPACE, labels: { [CONTROL_PLANE_NS]: LINKERD_NAMESPACE } }
+  const metadata = { ...(kind === 'Role' && { namespace: LINKERD_NAMESPACE }), labels }
   return [
     { apiVersion: `${apiGroup}/v1`, kind, metadata: { name, ...metadata }, rules },
     {
@@ -98,13 +107,16 @@ interface ServicePort {
   readonly targetPort?: string
   /** If set, the Service's name resolves to the addresses of its Pods. */
   readonly headless?: true
+  /** If set, proxies forward the port's traffic without inspecting it. */
+  readonly opaque?: true
 }
 
 export function service(name: string, component: Component, port: ServicePort): Manifest {
+  const annotations = { ...BY_CLI, ...(port.opaque && { [OPAQUE_PORTS]: String(port.port) }) }
   return {
     apiVersion: 'v1',
     kind: 'Service',
-    metadata: metadataOf(name, component),
+    metadata: { ...metadataOf(name, component), annotations },
     spec: {
       ...(port.headless ? { clusterIP: 'None' } : { type: 'ClusterIP' }),
       selector: { [COMPONENT]: component },

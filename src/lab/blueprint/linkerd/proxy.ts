@@ -2,7 +2,8 @@
  * Creates the parts that the injector adds to a meshed Pod: the init container, the proxy as a native sidecar, and
  * their volumes.
  */
-import { LINKERD_NAMESPACE, resourcesOf, type LinkerdValues } from './values.ts'
+import { proxyEnvironment, type Variables } from './proxy-environment.ts'
+import { resourcesOf, type LinkerdValues } from './values.ts'
 
 export const PROXY_CONTAINER = 'linkerd-proxy'
 export const INIT_CONTAINER = 'linkerd-init'
@@ -10,14 +11,44 @@ const XTABLES_VOLUME = 'linkerd-proxy-init-xtables-lock'
 const END_ENTITY_VOLUME = 'linkerd-identity-end-entity'
 const TOKEN_VOLUME = 'linkerd-identity-token'
 
-/**
- * Returns what the injector adds to a Pod. `how` says how the proxy runs: as a `sidecar`, which is an init container
- * that keeps running, or as a regular `container`. Only the Pod of the component identity has it as a regular
- * container. A proxy becomes ready only when identity has signed its certificate, so identity must not have to wait for
- * a sidecar.
- */
-export function proxySpec(values: LinkerdValues, how: 'sidecar' | 'container') {
-  return { init: initContainer(values), proxy: proxyContainer(values, how), volumes: VOLUMES }
+/** The fields of a Pod's own container that matter for its proxy. */
+export interface ContainerPart {
+  readonly name: string
+  readonly image?: string
+  readonly ports?: readonly { readonly containerPort: number }[]
+  readonly livenessProbe?: Probe
+  readonly readinessProbe?: Probe
+  readonly securityContext?: { readonly capabilities?: Capabilities }
+}
+interface Probe {
+  readonly httpGet?: { readonly port: number | string }
+}
+interface Capabilities {
+  readonly add?: readonly string[]
+  readonly drop?: readonly string[]
+}
+
+/** What depends on the Pod that gets the proxy. */
+interface MeshedPod {
+  /** How the proxy runs: as a `sidecar`, which is an init container that keeps running, or as a regular `container`. */
+  readonly how: 'sidecar' | 'container'
+  readonly containers: readonly ContainerPart[]
+  /** Connections to these ports do not pass the proxy. */
+  readonly skippedPorts: string
+  readonly variables: Variables
+  readonly capabilities: {
+    readonly proxy?: Capabilities | undefined
+    readonly init?: Capabilities | undefined
+  }
+}
+
+/** Ports that bypass an application's proxy in both directions. */
+export const SKIPPED_PORTS = '4567,4568'
+/** The init container needs these capabilities to write its iptables rules. */
+const FOR_IPTABLES = ['NET_ADMIN', 'NET_RAW']
+
+export function proxySpec(values: LinkerdValues, pod: MeshedPod) {
+  return { init: initContainer(values, pod), proxy: proxyContainer(values, pod), volumes: VOLUMES }
 }
 
 function imageOf({ proxy, linkerdVersion }: LinkerdValues): string {
@@ -25,7 +56,9 @@ function imageOf({ proxy, linkerdVersion }: LinkerdValues): string {
 }
 
 /** Returns the init container, which redirects the Pod's connections through the proxy. */
-function initContainer(values: LinkerdValues): object {
+function initContainer(values: LinkerdValues, { skippedPorts, capabilities }: MeshedPod): object {
+  const { add = [], drop = [] } = capabilities.init ?? {}
+  const dropped = drop.filter((name) => !FOR_IPTABLES.includes(name))
   const { ports, uid, resources } = values.proxy
   return {
     name: INIT_CONTAINER,
@@ -38,13 +71,16 @@ function initContainer(values: LinkerdValues): object {
       ...['--incoming-proxy-port', String(ports.inbound)],
       ...['--outgoing-proxy-port', String(ports.outbound)],
       ...['--proxy-uid', String(uid)],
-      ...['--inbound-ports-to-ignore', `${ports.control},${ports.admin},4567,4568`],
-      ...['--outbound-ports-to-ignore', '4567,4568'],
+      ...['--inbound-ports-to-ignore', `${ports.control},${ports.admin},${SKIPPED_PORTS}`],
+      ...['--outbound-ports-to-ignore', skippedPorts],
     ],
     ...resourcesOf(resources),
     securityContext: {
       allowPrivilegeEscalation: false,
-      capabilities: { add: ['NET_ADMIN', 'NET_RAW'] },
+      capabilities: {
+        add: [...FOR_IPTABLES, ...add],
+        ...(dropped.length > 0 && { drop: dropped }),
+      },
       privileged: false,
       readOnlyRootFilesystem: true,
       runAsGroup: 65534,
@@ -57,13 +93,14 @@ function initContainer(values: LinkerdValues): object {
   }
 }
 
-function proxyContainer(values: LinkerdValues, how: 'sidecar' | 'container'): object {
+function proxyContainer(values: LinkerdValues, pod: MeshedPod): object {
+  const { how, containers, variables, capabilities } = pod
   const { ports, uid, resources } = values.proxy
   return {
     name: PROXY_CONTAINER,
     image: imageOf(values),
     imagePullPolicy: 'IfNotPresent',
-    env: proxyEnvironment(values),
+    env: proxyEnvironment(values, { INBOUND_PORTS: inboundPorts(containers), ...variables }),
     ports: [
       { containerPort: ports.inbound, name: 'linkerd-proxy' },
       { containerPort: ports.admin, name: 'linkerd-admin' },
@@ -90,6 +127,7 @@ function proxyContainer(values: LinkerdValues, how: 'sidecar' | 'container'): ob
     ...resourcesOf(resources),
     securityContext: {
       allowPrivilegeEscalation: false,
+      ...(capabilities.proxy && { capabilities: capabilities.proxy }),
       readOnlyRootFilesystem: true,
       runAsNonRoot: true,
       runAsUser: uid,
@@ -103,34 +141,14 @@ function proxyContainer(values: LinkerdValues, how: 'sidecar' | 'container'): ob
   }
 }
 
-function proxyEnvironment({ proxy, clusterDomain }: LinkerdValues): object[] {
-  const { ports } = proxy
-  const service = (name: string, port: number) =>
-    `${name}.${LINKERD_NAMESPACE}.svc.${clusterDomain}.:${port}`
-  const field = (name: string, fieldPath: string) => ({
-    name,
-    valueFrom: { fieldRef: { fieldPath } },
-  })
-  const given = {
-    LINKERD2_PROXY_LOG: 'warn,linkerd=info,hickory=error',
-    LINKERD2_PROXY_ADMIN_LISTEN_ADDR: `0.0.0.0:${ports.admin}`,
-    LINKERD2_PROXY_CONTROL_LISTEN_ADDR: `0.0.0.0:${ports.control}`,
-    LINKERD2_PROXY_INBOUND_LISTEN_ADDR: `0.0.0.0:${ports.inbound}`,
-    LINKERD2_PROXY_OUTBOUND_LISTEN_ADDRS: `127.0.0.1:${ports.outbound}`,
-    LINKERD2_PROXY_DESTINATION_SVC_ADDR: service('linkerd-dst-headless', 8086),
-    LINKERD2_PROXY_POLICY_SVC_ADDR: service('linkerd-policy', 8090),
-    LINKERD2_PROXY_IDENTITY_SVC_ADDR: service('linkerd-identity-headless', 8080),
-    LINKERD2_PROXY_IDENTITY_TOKEN_FILE: '/var/run/secrets/tokens/linkerd-identity-token',
-  }
-  return [
-    field('_pod_name', 'metadata.name'),
-    field('_pod_ns', 'metadata.namespace'),
-    field('_pod_uid', 'metadata.uid'),
-    field('_pod_ip', 'status.podIP'),
-    field('_pod_nodeName', 'spec.nodeName'),
-    { name: '_pod_containerName', value: PROXY_CONTAINER },
-    ...Object.entries(given).map(([name, value]) => ({ name, value })),
-  ]
+/** Returns the ports that the containers declare or have probed, sorted as text. */
+function inboundPorts(containers: readonly ContainerPart[]): string {
+  const all = containers.flatMap(({ ports = [], livenessProbe, readinessProbe }) => [
+    ...ports.map(({ containerPort }) => containerPort),
+    livenessProbe?.httpGet?.port,
+    readinessProbe?.httpGet?.port,
+  ])
+  return [...new Set(all.filter((port) => typeof port === 'number').map(String))].sort().join()
 }
 
 /**
@@ -138,8 +156,8 @@ function proxyEnvironment({ proxy, clusterDomain }: LinkerdValues): object[] {
  * signs the proxy's certificate.
  */
 const TOKEN = { path: TOKEN_VOLUME, expirationSeconds: 86_400, audience: 'identity.l5d.io' }
-const VOLUMES: readonly object[] = [
-  { name: XTABLES_VOLUME, emptyDir: {} },
-  { name: END_ENTITY_VOLUME, emptyDir: { medium: 'Memory' } },
-  { name: TOKEN_VOLUME, projected: { sources: [{ serviceAccountToken: TOKEN }] } },
-]
+const VOLUMES = {
+  lock: { name: XTABLES_VOLUME, emptyDir: {} },
+  certificate: { name: END_ENTITY_VOLUME, emptyDir: { medium: 'Memory' } },
+  token: { name: TOKEN_VOLUME, projected: { sources: [{ serviceAccountToken: TOKEN }] } },
+}

@@ -13,6 +13,8 @@ interface Webhook {
   readonly component: Component
   /** Name of the webhook's container port. */
   readonly port: string
+  /** If set, proxies forward the traffic to the Service without inspecting it. */
+  readonly opaque?: true
   /** The webhook's certificate. API servers trust exactly this certificate. */
   readonly certificate: PemPair
   /** Rules that say for which requests the API server calls the webhook. */
@@ -22,7 +24,7 @@ interface Webhook {
 }
 
 export function webhookObjects(values: LinkerdValues, webhook: Webhook): Manifest[] {
-  const { kind, name, component, port, certificate, rules, more } = webhook
+  const { kind, name, component, port, opaque, certificate, rules, more } = webhook
   const cert = base64(certificate.cert)
   return [
     {
@@ -32,7 +34,12 @@ export function webhookObjects(values: LinkerdValues, webhook: Webhook): Manifes
       type: 'kubernetes.io/tls',
       data: { 'tls.crt': cert, 'tls.key': base64(certificate.key) },
     },
-    service(name, component, { name: port, port: 443, targetPort: port }),
+    service(name, component, {
+      name: port,
+      port: 443,
+      targetPort: port,
+      ...(opaque && { opaque }),
+    }),
     {
       apiVersion: 'admissionregistration.k8s.io/v1',
       kind,

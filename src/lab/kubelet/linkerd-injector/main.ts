@@ -14,6 +14,7 @@ import { watchNamespaces } from './namespaces.ts'
 const WEBHOOK_PORT = 8443
 const ADMIN_PORT = 9995
 const VALUES = '/var/run/linkerd/config/values'
+const TRUST_ANCHORS = '/var/run/linkerd/identity/trust-roots/ca-bundle.crt'
 const TLS = '/var/run/linkerd/tls'
 
 interface Review {
@@ -41,7 +42,9 @@ async function review(body: string): Promise<object> {
   try {
     const around = await namespaces.annotationsOf(namespace)
     const values = JSON.parse(readFileSync(VALUES, 'utf8')) as LinkerdValues
-    const { patch, skipped } = decide({ kind: kind.kind, namespace, object, around }, values)
+    const trustAnchors = readFileSync(TRUST_ANCHORS, 'utf8')
+    const question = { kind: kind.kind, namespace, object, around, trustAnchors }
+    const { patch, skipped } = decide(question, values)
     log('info', skipped === null ? `injected ${what}` : `skipped ${what}: ${skipped}`)
     const patched = patch.length > 0 && {
       patchType: 'JSONPatch',

@@ -29,7 +29,12 @@ export function linkerd({ ha }: { readonly ha: boolean }): InstallAddon {
     const { client, booted, signal, until, installed } = context
     const objects = await objectsFor(context, { ha })
     if (booted.pullsImages) await pullImages(booted.cluster.nodes.values(), objects, signal)
-    await applyObjects(client, objects, { signal })
+    // Only Linkerd's real programs need the resource types. Without them, the types are defined while the Pods start.
+    const canWait = ({ kind }: KubeObject) =>
+      !booted.pullsImages && kind === 'CustomResourceDefinition'
+    const first = objects.filter((object) => !canWait(object))
+    await applyObjects(client, first, { signal })
+    await applyObjects(client, objects.filter(canWait), { signal })
     await until('the Pods of Linkerd to be ready', () => settled(client))
     // Wait for kube-proxy, because every API server reaches the injector's webhook through the kube-proxy of its own
     // node.
