@@ -1,12 +1,12 @@
 /**
  * The checks of the control plane that `linkerd check` makes, with the same names and the same results:
- * https://linkerd.io/docs/reference/cli/check/. Checks of extensions, newer versions and proxy certificates are left
- * out, and no check waits.
+ * https://linkerd.io/docs/reference/cli/check/. Checks of extensions, versions of Linkerd, networks and proxy
+ * certificates are left out, and no check waits.
  */
-import { X509Certificate } from 'node:crypto'
-import type { Cluster, Found } from './cluster.ts'
+import { CERTIFICATE_CHECKS } from './certificates.ts'
+import { named, NAMESPACE, ofKind, type Check } from './check.ts'
+import type { Cluster } from './cluster.ts'
 
-export const NAMESPACE = 'linkerd'
 const COMPONENTS = ['linkerd-destination', 'linkerd-identity', 'linkerd-proxy-injector']
 const ACCOUNTS = ['destination', 'identity', 'proxy-injector', 'heartbeat'].map(
   (name) => `linkerd-${name}`,
@@ -16,25 +16,26 @@ const ROLES = [
   'linkerd-linkerd-identity',
   'linkerd-linkerd-proxy-injector',
 ]
+const DEFINITIONS = [
+  ...[
+    'authorizationpolicies',
+    'egressnetworks',
+    'httplocalratelimitpolicies',
+    'httproutes',
+    'meshtlsauthentications',
+    'networkauthentications',
+    'serverauthorizations',
+    'servers',
+  ].map((name) => `${name}.policy.linkerd.io`),
+  'serviceprofiles.linkerd.io',
+  'externalworkloads.workload.linkerd.io',
+]
 /**
  * Label that names the control plane to which a Pod belongs. The control plane's own Pods have it, and so do the Pods
  * in the mesh.
  */
 const CONTROL_PLANE_NS = 'linkerd.io/control-plane-ns'
 const MIN_VERSION = [1, 31] as const
-/** A certificate that expires in fewer days than this gets a warning. */
-const SOON_DAYS = 60
-
-interface Check {
-  readonly category: string
-  readonly description: string
-  /** Anchor at linkerd.io/2/checks, where the solution is explained. */
-  readonly anchor: string
-  /** `fatal`: if this check fails, no other check follows. */
-  readonly severity: 'fatal' | 'error' | 'warning'
-  /** Returns what is wrong, null if nothing is, or undefined if the check does not apply to this installation. */
-  readonly ask: (cluster: Cluster) => string | null | undefined
-}
 
 export const CHECKS: readonly Check[] = [
   {
@@ -116,6 +117,13 @@ export const CHECKS: readonly Check[] = [
   },
   {
     category: 'linkerd-config',
+    description: 'control plane CustomResourceDefinitions exist',
+    anchor: 'l5d-existence-crd',
+    severity: 'fatal',
+    ask: (cluster) => missing(cluster, 'CustomResourceDefinition', DEFINITIONS),
+  },
+  {
+    category: 'linkerd-config',
     description: 'control plane MutatingWebhookConfigurations exist',
     anchor: 'l5d-existence-mwc',
     severity: 'fatal',
@@ -128,27 +136,9 @@ export const CHECKS: readonly Check[] = [
     anchor: 'l5d-existence-vwc',
     severity: 'fatal',
     ask: (cluster) =>
-      missing(cluster, 'ValidatingWebhookConfiguration', [
-        'linkerd-sp-validator-webhook-config',
-        'linkerd-policy-validator-webhook-config',
-      ]),
+      missing(cluster, 'ValidatingWebhookConfiguration', ['linkerd-sp-validator-webhook-config']),
   },
-  ...['proxy-injector', 'sp-validator', 'policy-validator'].flatMap((webhook): Check[] => [
-    {
-      category: 'linkerd-webhooks-and-apisvc-tls',
-      description: `${webhook} webhook has valid cert`,
-      anchor: `l5d-${webhook}-webhook-cert-valid`,
-      severity: 'fatal',
-      ask: (cluster) => untrusted(cluster, `linkerd-${webhook}`),
-    },
-    {
-      category: 'linkerd-webhooks-and-apisvc-tls',
-      description: `${webhook} cert is valid for at least ${SOON_DAYS} days`,
-      anchor: `l5d-${webhook}-webhook-cert-not-expiring-soon`,
-      severity: 'warning',
-      ask: (cluster) => endsSoon(cluster, `linkerd-${webhook}`),
-    },
-  ]),
+  ...CERTIFICATE_CHECKS,
   {
     category: 'linkerd-control-plane-proxy',
     description: 'control plane proxies are healthy',
@@ -165,11 +155,6 @@ export const CHECKS: readonly Check[] = [
   },
 ]
 
-const ofKind = ({ objects }: Cluster, kind: string): Found[] =>
-  objects.filter((each) => each.kind === kind)
-const named = (cluster: Cluster, kind: string, name: string): Found | undefined =>
-  ofKind(cluster, kind).find(({ metadata }) => metadata.name === name)
-
 function oldVersion([major, minor]: readonly [number, number]): string | null {
   const isOld = major < MIN_VERSION[0] || (major === MIN_VERSION[0] && minor < MIN_VERSION[1])
   return isOld ? `Kubernetes ${major}.${minor} is older than ${MIN_VERSION.join('.')}` : null
@@ -177,7 +162,7 @@ function oldVersion([major, minor]: readonly [number, number]): string | null {
 
 function missing(cluster: Cluster, kind: string, names: readonly string[]): string | null {
   const gone = names.filter((name) => !named(cluster, kind, name))
-  return gone.length > 0 ? `missing ${kind}: ${gone.join(', ')}` : null
+  return gone.length > 0 ? `missing ${kind}s: ${gone.join(', ')}` : null
 }
 
 function replicaFailures(cluster: Cluster): string | null {
@@ -236,54 +221,6 @@ function unhealthyProxy(cluster: Cluster): string | null {
       return `container "linkerd-proxy" in pod "${metadata.name}" is not ready`
   }
   return null
-}
-
-function untrusted(cluster: Cluster, webhook: string): string | null {
-  const bundle = configurationOf(cluster, webhook)?.webhooks?.[0]?.clientConfig.caBundle
-  const certificate = certificateOf(cluster, webhook)
-  const authorities = certificatesIn(bundle)
-  if (!certificate || authorities.length === 0)
-    return `there is no certificate of ${webhook}, or no CA for it`
-  const now = Date.now()
-  if (now > Date.parse(certificate.validTo)) return `not valid after ${certificate.validTo}`
-  if (now < Date.parse(certificate.validFrom)) return `not valid before ${certificate.validFrom}`
-  const isTrusted = authorities.some(
-    ({ fingerprint256, publicKey }) =>
-      certificate.fingerprint256 === fingerprint256 || certificate.verify(publicKey),
-  )
-  if (!isTrusted)
-    return `certificate signed by unknown authority: the caBundle is ${authorities.map(({ subject }) => subject).join(' and ')}, the certificate is issued by ${certificate.issuer}`
-  const host = `${webhook}.${NAMESPACE}.svc`
-  return certificate.checkHost(host) ? null : `certificate is not for ${host}`
-}
-
-function endsSoon(cluster: Cluster, webhook: string): string | null {
-  const ends = certificateOf(cluster, webhook)?.validTo ?? ''
-  const days = (Date.parse(ends) - Date.now()) / 86_400_000
-  return days >= SOON_DAYS ? null : `certificate will expire on ${ends}`
-}
-
-function configurationOf({ objects }: Cluster, webhook: string): Found | undefined {
-  return objects.find(({ metadata }) => metadata.name === `${webhook}-webhook-config`)
-}
-
-function certificateOf(cluster: Cluster, webhook: string): X509Certificate | undefined {
-  return certificatesIn(named(cluster, 'Secret', `${webhook}-k8s-tls`)?.data?.['tls.crt'])[0]
-}
-
-/**
- * Parses base64-encoded PEM, as the API returns it. A bundle has several certificates while a CA is being replaced.
- * Text that is not a certificate is left out.
- */
-function certificatesIn(data = ''): X509Certificate[] {
-  const blocks = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g
-  return (Buffer.from(data, 'base64').toString().match(blocks) ?? []).flatMap((pem) => {
-    try {
-      return new X509Certificate(pem)
-    } catch {
-      return []
-    }
-  })
 }
 
 /** Whether Linkerd was installed with `--ha`, according to the values that `linkerd install` stores in a ConfigMap. */

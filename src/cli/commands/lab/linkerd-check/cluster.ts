@@ -38,7 +38,7 @@ export interface Cluster {
 
 const IN_NAMESPACE = 'configmaps,serviceaccounts,secrets,deployments,replicasets,pods'
 const OF_CLUSTER =
-  'namespaces,clusterroles,clusterrolebindings,mutatingwebhookconfigurations,validatingwebhookconfigurations'
+  'namespaces,customresourcedefinitions,clusterroles,clusterrolebindings,mutatingwebhookconfigurations,validatingwebhookconfigurations'
 /** Limits the time of each request, because a frozen API server never answers. */
 const TIMEOUT = '--request-timeout=10s'
 

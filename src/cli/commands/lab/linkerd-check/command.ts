@@ -1,6 +1,6 @@
 import { EXIT } from '../../../exit.ts'
 import { type Io, paint, print, printJson } from '../../../output/io.ts'
-import { NAMESPACE } from './checks.ts'
+import { NAMESPACE } from './check.ts'
 import { askCluster } from './cluster.ts'
 import { type CheckReport, runChecks } from './run.ts'
 

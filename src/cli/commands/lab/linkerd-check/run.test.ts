@@ -1,4 +1,5 @@
 import 'reflect-metadata'
+import { KeyObject } from 'node:crypto'
 import * as x509 from '@peculiar/x509'
 import { beforeAll, expect, test } from 'vitest'
 import type { Cluster, Found } from './cluster.ts'
@@ -22,13 +23,15 @@ const pod = (name: string, status: Found['status'] & object): Found => ({
 /** The objects that hold the certificate of each webhook and its CA. */
 let certificates: readonly Found[]
 let stranger: string
+let issuer: Pair
+let otherIssuer: Pair
 
 beforeAll(async () => {
   const made = await Promise.all(
     WEBHOOKS.map(async (webhook) => {
       const name = `linkerd-${webhook}`
       const kind = webhook === 'proxy-injector' ? 'Mutating' : 'Validating'
-      const caBundle = await selfSigned(`${name}.linkerd.svc`)
+      const { crt: caBundle } = await selfSigned(`${name}.linkerd.svc`)
       return [
         of('Secret', `${name}-k8s-tls`, { data: { 'tls.crt': caBundle } }),
         of(`${kind}WebhookConfiguration`, `${name}-webhook-config`, {
@@ -38,30 +41,57 @@ beforeAll(async () => {
     }),
   )
   certificates = made.flat()
-  stranger = await selfSigned('another')
+  issuer = await selfSigned('identity', { days: 365 })
+  otherIssuer = await selfSigned('another', { days: 365 })
+  stranger = otherIssuer.crt
 })
 
-/** Base64-encoded PEM, as the API returns it; valid for a day. */
-async function selfSigned(host: string): Promise<string> {
-  const algorithm = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' }
+/** Base64-encoded PEM, as the API returns it. */
+interface Pair {
+  readonly crt: string
+  readonly key: string
+}
+
+/** The certificate ends in `days`. */
+async function selfSigned(host: string, { days = 1, namedCurve = 'P-256' } = {}): Promise<Pair> {
+  const algorithm = { name: 'ECDSA', namedCurve, hash: 'SHA-256' }
+  const keys = await crypto.subtle.generateKey(algorithm, true, ['sign', 'verify'])
   const cert = await x509.X509CertificateGenerator.createSelfSigned({
     name: [{ CN: [host] }],
-    notBefore: new Date(Date.now() - 60_000),
-    notAfter: new Date(Date.now() + 86_400_000),
+    notBefore: new Date(Date.now() - 2 * 86_400_000),
+    notAfter: new Date(Date.now() + days * 86_400_000),
     signingAlgorithm: algorithm,
-    keys: await crypto.subtle.generateKey(algorithm, true, ['sign', 'verify']),
+    keys,
     extensions: [new x509.SubjectAlternativeNameExtension([{ type: 'dns', value: host }])],
   })
-  return base64(cert.toString('pem'))
+  const key = KeyObject.from(keys.privateKey).export({ type: 'pkcs8', format: 'pem' })
+  return { crt: base64(cert.toString('pem')), key: base64(String(key)) }
 }
+
+const identity = (anchors: readonly Pair[], data: Record<string, string>): Found[] => [
+  of('ConfigMap', 'linkerd-identity-trust-roots', {
+    data: { 'ca-bundle.crt': anchors.map(({ crt }) => atob(crt)).join('\n') },
+  }),
+  of('Secret', 'linkerd-identity-issuer', { data }),
+]
+const files = ({ crt, key }: Pair) => ({ 'crt.pem': crt, 'key.pem': key })
+const DEFINITIONS = [
+  ...'authorizationpolicies egressnetworks httplocalratelimitpolicies httproutes meshtlsauthentications networkauthentications serverauthorizations servers'
+    .split(' ')
+    .map((name) => `${name}.policy`),
+  'serviceprofiles',
+  'externalworkloads.workload',
+].map((name) => of('CustomResourceDefinition', `${name}.linkerd.io`))
 
 interface Options {
   readonly ha?: boolean
   readonly available?: number
+  /** These take precedence over objects of the same name. */
   readonly more?: readonly Found[]
 }
 function cluster({ ha = true, available = 3, more = [] }: Options = {}): Cluster {
   const objects = [
+    ...more,
     of('Namespace', 'linkerd'),
     of('ConfigMap', 'linkerd-config', { data: { values: `{\n  "highAvailability": ${ha}\n}\n` } }),
     ...[...COMPONENTS, 'heartbeat'].map((name) => of('ServiceAccount', `linkerd-${name}`)),
@@ -75,8 +105,9 @@ function cluster({ ha = true, available = 3, more = [] }: Options = {}): Cluster
         initContainerStatuses: [{ name: 'linkerd-proxy', ready: true }],
       }),
     ]),
+    ...DEFINITIONS,
     ...certificates,
-    ...more,
+    ...identity([issuer], files(issuer)),
   ]
   return { version: [1, 35], objects, reason: '' }
 }
@@ -159,6 +190,60 @@ test('a caBundle of another authority is an error, unless it also contains the r
   const both = [stranger, right].map((each) => Buffer.from(each, 'base64').toString()).join('\n')
   expect(says(base64(both))?.result).toBe('success')
   expect(says(base64(right))?.error).toContain('no CA for it')
+})
+
+test('a missing resource type is a fatal error', () => {
+  const sound = cluster()
+  const objects = sound.objects.filter(({ metadata }) => !metadata.name.startsWith('servers.'))
+  expect(
+    runChecks({ ...sound, objects })
+      .categories.at(-1)
+      ?.checks.at(-1),
+  ).toMatchObject({
+    result: 'error',
+    error: 'missing CustomResourceDefinitions: servers.policy.linkerd.io',
+  })
+})
+
+test('each fault of the trust anchors or of the issuer is reported by its own check', async () => {
+  const reported = (anchors: readonly Pair[], data: Record<string, string>) =>
+    runChecks(cluster({ more: identity(anchors, data) }))
+      .categories.find(({ categoryName }) => categoryName === 'linkerd-identity')
+      ?.checks.filter(({ result }) => result !== 'success')
+      .map(({ result, description }) => `${result}: ${description}`)
+  const ending = await selfSigned('ending')
+  const expired = await selfSigned('expired', { days: -1 })
+  const larger = await selfSigned('larger', { days: 365, namedCurve: 'P-384' })
+  const invalid = ['error: certificate config is valid']
+  const foreign = 'error: issuer cert is issued by the trust anchor'
+
+  expect(reported([otherIssuer, issuer], { 'tls.crt': issuer.crt, 'tls.key': issuer.key })).toEqual(
+    [],
+  )
+  expect(reported([], files(issuer))).toEqual(invalid)
+  expect(reported([issuer], {})).toEqual(invalid)
+  expect(reported([issuer], files({ ...issuer, key: base64('text') }))).toEqual(invalid)
+  expect(reported([issuer], files({ ...issuer, key: otherIssuer.key }))).toEqual(invalid)
+  expect(reported([issuer], files(otherIssuer))).toEqual([foreign])
+  expect(reported([issuer], files(ending))).toEqual([
+    'warning: issuer cert is valid for at least 60 days',
+    foreign,
+  ])
+  expect(reported([issuer], files(expired))).toEqual([
+    'error: issuer cert is within its validity period',
+  ])
+  expect(reported([issuer], files(larger))).toEqual([
+    'error: issuer cert is using supported crypto algorithm',
+  ])
+  expect(reported([issuer, ending], files(issuer))).toEqual([
+    'warning: trust anchors are valid for at least 60 days',
+  ])
+  expect(reported([issuer, expired], files(issuer))).toEqual([
+    'error: trust anchors are within their validity period',
+  ])
+  expect(reported([issuer, larger], files(issuer))).toEqual([
+    'error: trust anchors are using supported crypto algorithm',
+  ])
 })
 
 test('if the API does not answer, the check reports the reason', () => {
