@@ -1,13 +1,20 @@
 /** Checks the objects that Linkerd's own charts render. It needs no cluster, but downloads the charts. */
 import { createHash, createPrivateKey, X509Certificate } from 'node:crypto'
-import type { V1DeploymentSpec, V1MutatingWebhook } from '@kubernetes/client-node'
+import type {
+  V1Container,
+  V1CustomResourceDefinitionSpec,
+  V1DeploymentSpec,
+  V1MutatingWebhook,
+} from '@kubernetes/client-node'
 import { describe, expect, test } from 'vitest'
+import { CHECKS } from '../../src/cli/commands/lab/linkerd-check/checks.ts'
 import {
   linkerdCertificates,
   linkerdObjects,
   linkerdValues,
   releasedObjects,
 } from '../../src/lab/blueprint/linkerd/index.ts'
+import { decide } from '../../src/lab/blueprint/linkerd/injection.ts'
 import type { Manifest } from '../../src/lab/blueprint/linkerd/objects.ts'
 import { linkerdCharts } from '../../src/lab/engines/kind/linkerd-charts.ts'
 
@@ -28,51 +35,106 @@ const secret = (name: string, key: string) =>
 const specOf = (deployment: Manifest) => deployment['spec'] as V1DeploymentSpec
 const webhookOf = (configuration: Manifest) => (configuration['webhooks'] as V1MutatingWebhook[])[0]
 
-/** What the labs' tasks read or change in an object. */
-function factsOf(object: Manifest): unknown {
-  if (object.kind === 'PodDisruptionBudget') return object['spec']
-  if (object.kind.endsWith('WebhookConfiguration')) {
-    const webhook = webhookOf(object)
-    return [webhook?.name, webhook?.failurePolicy, webhook?.namespaceSelector]
-  }
-  if (object.kind !== 'Deployment') return null
-  const { replicas, selector, strategy, template } = specOf(object)
-  const containers = [template.spec?.initContainers, template.spec?.containers].map((list) =>
-    list?.map(({ name, image }) => [name, image]),
-  )
-  const { affinity } = template.spec ?? {}
-  return [
-    replicas,
-    selector,
-    strategy?.rollingUpdate,
-    template.metadata?.labels,
-    affinity,
-    containers,
-  ]
+/** Only `linkerd install` creates this object. */
+const OF_THE_CLI = 'Secret/linkerd-config-overrides'
+/** Fields whose values depend on the tool or the time, or are compared by a test of their own. */
+const ANY_VALUE = ['linkerd.io/created-by', 'checksum/config', 'schedule']
+/** Fields that only the release has: Helm's label, what the API server fills in, and the suspension of the heartbeat. */
+const LEFT_OUT = ['helm.sh/chart', 'listKind', 'suspend']
+
+/** Returns an object without what the API server treats as absent, and with the lists of its rules in order. */
+function comparable(object: unknown): unknown {
+  return JSON.parse(JSON.stringify(object), (key, value: unknown) => {
+    if (value === null || value === '' || LEFT_OUT.includes(key)) return undefined
+    if (key === 'initialDelaySeconds' && value === 0) return undefined
+    if (ANY_VALUE.includes(key)) return 'any'
+    if (Array.isArray(value))
+      return ['verbs', 'resources'].includes(key)
+        ? (value as string[]).toSorted()
+        : (value as unknown[])
+    // The variable counts by being set. Its value is a comment.
+    return (value as { name?: string }).name === 'LINKERD_DISABLED' ? 'LINKERD_DISABLED' : value
+  })
 }
+
+/** Returns all of an object, but of the settings only the keys, and of a resource type not its schemas. */
+function factsOf(object: Manifest): unknown {
+  if (nameOf(object) === 'ConfigMap/linkerd-config')
+    return comparable({ ...object, data: { ...(object['data'] as object), values: 'any' } })
+  if (object.kind !== 'CustomResourceDefinition') return comparable(object)
+  const spec = object['spec'] as V1CustomResourceDefinitionSpec
+  const versions = spec.versions.map(({ name, served, storage, deprecated, ...more }) => [
+    { name, served, storage, deprecated },
+    storage && {
+      subresources: more.subresources,
+      columns: (more.additionalPrinterColumns ?? []).map((each) => [
+        each.name,
+        each.type,
+        each.jsonPath,
+      ]),
+    },
+  ])
+  return comparable([object.metadata, { ...spec, versions }])
+}
+
+const settingsOf = (objects: readonly Manifest[]) =>
+  JSON.parse(
+    (find('ConfigMap/linkerd-config', objects)['data'] as { values: string }).values,
+  ) as object
 
 describe.for([
   { ha: false, objects: released.plain },
   { ha: true, objects: released.ha },
 ])('with ha: $ha', ({ ha, objects }) => {
-  test("the release has all of the course's own objects, with the same facts and images", () => {
-    for (const own of linkerdObjects({ ha, certificates }))
-      expect(factsOf(find(nameOf(own), objects)), nameOf(own)).toEqual(factsOf(own))
+  const own = linkerdObjects({ ha, certificates }).filter((each) => nameOf(each) !== OF_THE_CLI)
+
+  test("the course's own objects are those of the release", () => {
+    expect(own.map(nameOf).sort()).toEqual(objects.map(nameOf).sort())
+  })
+
+  test.for(own.map(nameOf))('%s has the fields of the release', (name) => {
+    expect(factsOf(find(name, own))).toEqual(factsOf(find(name, objects)))
+  })
+
+  test("each of the course's settings has the value of the release", () => {
+    const settings = comparable(settingsOf(own)) as Record<string, unknown>
+    // Without HA, the chart has no resources, or none of the flag, where the course has empty ones.
+    const isSet = ([key]: [string, unknown]) => ha || !/Resources$|^highAvailability$/.test(key)
+    expect(comparable(settingsOf(objects))).toMatchObject(
+      Object.fromEntries(Object.entries(settings).filter(isSet)),
+    )
+  })
+
+  test("an injected proxy is the one in the release's own Pods, with an application's settings", () => {
+    const { containers, initContainers } = specOf(
+      find('Deployment/linkerd-proxy-injector', objects),
+    ).template.spec!
+    const [init, proxy] = structuredClone(initContainers) as [V1Container, V1Container]
+    const { proxyInit } = settingsOf(objects) as { proxyInit: { ignoreOutboundPorts: string } }
+    init.args = init.args!.with(-1, proxyInit.ignoreOutboundPorts)
+    delete proxy.securityContext?.capabilities
+    const trustAnchors = certificates.trustAnchor
+    proxy.env = proxy.env!.map((each) =>
+      each.name.endsWith('TRUST_ANCHORS')
+        ? { name: each.name, value: `${trustAnchors.trim()}\n` }
+        : each,
+    )
+    const object = { spec: { containers: [{ name: 'web', ports: containers[0]?.ports ?? [] }] } }
+    const around = { 'linkerd.io/inject': 'enabled' }
+    const question = { kind: 'Pod', namespace: 'shop', object, around, trustAnchors }
+    const { patch } = decide(question, linkerdValues({ ha }))
+    expect(comparable(patch.slice(-2).map(({ value }) => value))).toEqual(comparable([init, proxy]))
+  })
+
+  test('`lab linkerd-check` finds the objects and certificates of the release', () => {
+    const checks = CHECKS.filter(({ category }) => /config|identity|tls/.test(category))
+    const faults = checks.map(({ ask }) => ask({ version: [1, 37], objects, reason: '' }))
+    expect(new Set(faults)).toEqual(new Set([null]))
   })
 
   test('the heartbeat is suspended', () => {
     expect(find('CronJob/linkerd-heartbeat', objects)['spec']).toMatchObject({ suspend: true })
   })
-})
-
-test('the resource types that the component destination waits for are defined', () => {
-  expect(released.ha.map(({ metadata }) => metadata.name)).toEqual(
-    expect.arrayContaining([
-      'serviceprofiles.linkerd.io',
-      'servers.policy.linkerd.io',
-      'externalworkloads.workload.linkerd.io',
-    ]),
-  )
 })
 
 test('the issuer has its key, and is signed by the trust anchor that the proxies get', () => {
