@@ -22,9 +22,7 @@ const RECIPE = join(HERE, 'addons')
 
 const COMMANDS = 'knative.dev/serving/cmd'
 /** Knative's programs in the toolchain. */
-const KNATIVE = ['activator', 'autoscaler', 'autoscaler-hpa', 'controller', 'webhook']
-/** The sidecar in the Pods of a Knative Service. The toolchain does not have it, because it runs only in containers. */
-const QUEUE = 'queue'
+const KNATIVE = ['activator', 'autoscaler', 'autoscaler-hpa', 'controller', 'webhook', 'queue']
 /** Source files of halab's injector, below the checkout. */
 const INJECTOR = [
   ...['limits', 'log', 'main', 'namespaces'].map(
@@ -52,7 +50,7 @@ export async function withAddonImages(base: string, work: Work): Promise<string>
   const folder = await mkdtemp(join(tmpdir(), 'halab-addon-images-'))
   try {
     work.say("Knative's programs, and the stand-ins for Linkerd")
-    const images = [...(await knativeImages(folder, work)), ...(await linkerdImages(folder, work))]
+    const images = [...(await knativeImages(work)), ...(await linkerdImages(folder, work))]
     work.say('images of Knative and Linkerd')
     const archive = await archiveOf(images, { base, folder }, work)
     work.say('node image with these images')
@@ -74,14 +72,12 @@ async function keyOf(base: string): Promise<string> {
   return hash.digest('hex').slice(0, 12)
 }
 
-async function knativeImages(folder: string, work: Work): Promise<Image[]> {
+async function knativeImages(work: Work): Promise<Image[]> {
   await resolveSets(['knative'], { signal: work.signal })
-  const queue = join(folder, QUEUE)
-  await goBuild(join(checkoutDir, 'toolchain/knative'), `${COMMANDS}/${QUEUE}`, queue, work)
-  return [...KNATIVE, QUEUE].map((name) => ({
+  return KNATIVE.map((name) => ({
     name: `${KNATIVE_IMAGES}/${COMMANDS}/${name}:v${ADDON_VERSIONS.knative}`,
     recipe: 'knative',
-    files: { program: name === QUEUE ? queue : join(setFolders('knative').bin, `knative-${name}`) },
+    files: { program: join(setFolders('knative').bin, `knative-${name}`) },
   }))
 }
 

@@ -9,6 +9,7 @@ tool (
 	knative.dev/serving/cmd/autoscaler
 	knative.dev/serving/cmd/autoscaler-hpa
 	knative.dev/serving/cmd/controller
+	knative.dev/serving/cmd/queue
 	knative.dev/serving/cmd/webhook
 )
 

@@ -19,6 +19,13 @@ test('an image is unknown if the lab does not have its program', () => {
   expect(knownImages('/programs', () => false)(coredns)).toBeNull()
 })
 
+test('both containers in the Pod of a Knative Service have a program', () => {
+  const images = knownImages('/programs')
+  const queue = 'gcr.io/knative-releases/knative.dev/serving/cmd/queue:v1'
+  expect(images(queue)?.entrypoint).toEqual(['knative-queue'])
+  expect(images('dev.local/hello:1')?.entrypoint).toEqual(['/programs/halab-web'])
+})
+
 test('images of the control plane and the web server have a program whatever the tag is, and others are not', () => {
   const images = knownImages('/programs')
   expect(images('registry.k8s.io/kube-apiserver:v9')?.entrypoint).toEqual(['kube-apiserver'])

@@ -1,6 +1,6 @@
 /** Knows the images for which halab has a program. Containers of all other images are simulated. */
 import { ADDON_VERSIONS, VERSIONS } from '../../blueprint/facts.ts'
-import { KNATIVE_IMAGES } from '../../blueprint/knative/index.ts'
+import { HELLO_IMAGE, KNATIVE_IMAGES } from '../../blueprint/knative/index.ts'
 import { PREVIOUS } from '../../blueprint/releases.ts'
 import type { KubeContainer } from '../../../lib/kube-client/index.ts'
 
@@ -64,6 +64,11 @@ const OF_SOME_LABS: Readonly<Record<string, Omit<Program, 'entrypoint'> & { prog
     args: [],
     env: FRUGAL,
   },
+  [`${KNATIVE_IMAGES}/knative.dev/serving/cmd/queue`]: {
+    program: 'knative-queue',
+    args: [],
+    env: FRUGAL,
+  },
   ...Object.fromEntries(
     KNATIVE.map((name) => [
       `${KNATIVE_IMAGES}/knative.dev/serving/cmd/${name}`,
@@ -78,9 +83,11 @@ export function knownImages(
   isInstalled: (program: string) => boolean = () => true,
   gogc = DEFAULT_GOGC,
 ): ImageTable {
+  const web = { entrypoint: [`${programs}/halab-web`], args: [] }
   const table = new Map<string, Program>([
     ['registry.k8s.io/etcd', installedProgram('etcd', gogc)],
-    ['halab.dev/web', { entrypoint: [`${programs}/halab-web`], args: [] }],
+    ['halab.dev/web', web],
+    [repositoryOf(HELLO_IMAGE), web],
     ['halab.dev/policy', { entrypoint: [`${programs}/halab-policy`], args: [] }],
     // This image is for `kubectl debug`. It offers the programs in the node's /usr, like an image full of tools.
     ['halab.dev/shell', { entrypoint: [], args: ['bash'] }],

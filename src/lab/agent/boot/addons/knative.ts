@@ -1,7 +1,7 @@
 import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { V1Deployment, V1LeaseList } from '@kubernetes/client-node'
-import { asReleased, tryService } from '../../../blueprint/knative/index.ts'
+import { asReleased, HELLO_IMAGE, tryService } from '../../../blueprint/knative/index.ts'
 import { HalabError } from '../../../../lib/errors.ts'
 import { isKubeApiError, type KubeClient } from '../../../../lib/kube-client/index.ts'
 import type { AddonContext } from './addon.ts'
@@ -18,7 +18,6 @@ const FOLDERS = [
   'knative.dev/caching/config',
 ]
 
-const HELLO_IMAGE = 'dev.local/hello:1'
 const NAMESPACE = 'knative-serving'
 const DEPLOYMENTS = `/apis/apps/v1/namespaces/${NAMESPACE}/deployments`
 const LEASES = `/apis/coordination.k8s.io/v1/namespaces/${NAMESPACE}/leases`
@@ -49,8 +48,8 @@ export async function layKnative(
 }
 
 /**
- * Installs Knative Serving as it is released, but without an ingress. Its own Deployments run its five programs in
- * Pods.
+ * Installs Knative Serving as it is released, but without an ingress. Its own Deployments run five of its programs in
+ * Pods. The sixth, queue-proxy, runs in the Pods of Knative Services.
  */
 export async function knative(context: AddonContext): Promise<void> {
   const { client, booted, files, installed, signal, until } = context
@@ -95,10 +94,7 @@ export async function knative(context: AddonContext): Promise<void> {
   })
 }
 
-/**
- * Gives the course's web server a second name on every worker: that of the image in the labs' Knative Services. Knative
- * accepts an image from `dev.local` without asking a registry, and no kubelet could pull it.
- */
+/** Gives the course's web server the name `HELLO_IMAGE` on every worker, because no kubelet could pull that image. */
 async function addHelloImage({ booted, signal }: AddonContext): Promise<void> {
   const argv = ['ctr', '-n', 'k8s.io', 'images', 'tag', '--force', 'halab.dev/web:1', HELLO_IMAGE]
   for (const node of booted.cluster.nodes.values()) {
