@@ -20,7 +20,13 @@ export const modules: readonly Module[] = [
   { id: 'leader-election', label: 'Leader election', electives: ['own-controller'] },
   { id: 'etcd', label: 'etcd', electives: ['majority-lost', 'distant-zones'] },
   { id: 'nodes', label: 'Nodes and workloads' },
-  { id: 'knative', label: 'Knative Serving', optional: 'if you run Knative', track: 'add-ons' },
+  {
+    id: 'knative',
+    label: 'Knative Serving',
+    optional: 'if you run Knative',
+    track: 'add-ons',
+    electives: ['knative-requests', 'knative-autoscaler'],
+  },
   { id: 'linkerd', label: 'Linkerd', optional: 'if you run Linkerd', track: 'add-ons' },
   {
     id: 'production',

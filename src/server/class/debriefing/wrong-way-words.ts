@@ -105,6 +105,7 @@ export const ON_THE_WAY: Readonly<Record<string, readonly string[]>> = {
   'etcd-nospace': ['not-disarmed'],
   'external-etcd': ['not-healthy-yet'],
   'frozen-server': ['sessions-hang'],
+  'knative-autoscaler': ['activator-unharmed', 'no-standby'],
   'knative-data-path': ['budget-blocks'],
   'knative-failover': ['not-restarted'],
   'knative-leases': ['lease-moved', 'not-restarted'],

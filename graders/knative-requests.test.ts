@@ -1,0 +1,68 @@
+import { expect, it } from 'vitest'
+import { createEvidenceLog } from '../src/grading/evidence-log.fixture.ts'
+import { judged } from '../src/grading/judged.fixture.ts'
+import { grader as autoscalerGrader } from './knative-autoscaler.ts'
+import { grader } from './knative-requests.ts'
+
+const SERVING = { namespace: 'knative-serving' }
+const ACTIVATOR = 'w-1/pod/knative-serving/activator-a/activator'
+
+function lab() {
+  const log = createEvidenceLog()
+  const pod = (ms: number, name: string, owner: string, more: object) =>
+    log.pod(ms, name, { name, owner: `ReplicaSet/${owner}-5c67`, ready: true, ...more })
+  const report = (ms: number, more: object) => pod(ms, 'report-a', 'report-00001-deployment', more)
+  const request = (from: number, to: number, status: number, servedBy = '-') =>
+    log.write(to + 500, {
+      kind: 'note',
+      topic: 'request',
+      text: 'A request',
+      values: { from, to, status, pod: servedBy },
+    })
+  pod(500, 'activator-a', 'activator', { ...SERVING, node: 'w-1' })
+  log.start(500, ACTIVATOR, 7)
+  return { ...log, pod, report, request, context: { history: log.history } }
+}
+
+it('does not believe a line of the log that no Pod confirms', async () => {
+  const one = lab()
+  one.ready(1000)
+  one.request(2000, 14_000, 200, 'report-a')
+  expect(await judged(grader, 'from-zero', one.context)).toBe('fail not-from-zero')
+  one.exit(21_000, ACTIVATOR, 7, { signal: 'SIGKILL' })
+  one.request(15_000, 21_000, 502)
+  expect(await judged(grader, 'held-lost', one.context)).toBe('fail none-lost')
+})
+
+it('passes a start from zero only when the Pod has been stopped again', async () => {
+  const one = lab()
+  one.ready(1000)
+  one.report(2500, { ready: false })
+  one.report(13_900, {})
+  one.request(2000, 14_000, 200, 'report-a')
+  expect(await judged(grader, 'from-zero', one.context)).toBe('fail still-running')
+  one.report(26_000, { deleting: true })
+  expect(await judged(grader, 'from-zero', one.context)).toBe('pass ok')
+})
+
+it('does not count a slow request to a ready Pod as held', async () => {
+  const one = lab()
+  one.ready(1000)
+  one.report(1500, {})
+  one.exit(6000, ACTIVATOR, 7, { signal: 'SIGKILL' })
+  one.request(2000, 6000, 502)
+  expect(await judged(grader, 'held-lost', one.context)).toBe('fail none-lost')
+})
+
+it('counts an autoscaler on an unplugged node as lost while the API still shows it as Ready', async () => {
+  const one = lab()
+  one.pod(600, 'autoscaler-a', 'autoscaler', { ...SERVING, node: 'w-2' })
+  one.ready(1000)
+  const says = () => judged(autoscalerGrader, 'report-refused', one.context)
+  expect(await says()).toBe('fail autoscaler-runs')
+  one.fault(2000, 'unplug', 'w-2', 'begin')
+  one.pod(26_000, 'activator-a', 'activator', { ...SERVING, node: 'w-1', ready: false })
+  expect(await says()).toBe('fail no-request')
+  one.request(27_000, 28_000, 503)
+  expect(await says()).toBe('pass ok')
+})

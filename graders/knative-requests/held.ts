@@ -1,0 +1,21 @@
+/** Compares the learner's requests for `report` with its Pods, because root on cp-1 can write to the gateway's log. */
+import { QUICK_MS } from '../../labs/knative-requests/limits.ts'
+import type { Request } from '../../labs/knative-requests/requests.ts'
+import { REPORT_PODS } from '../../labs/knative-requests/scene.ts'
+import type { History, PodLife } from '../../src/grading/index.ts'
+
+export const isReadyAt = ({ readySpans }: PodLife, ms: number): boolean =>
+  readySpans.some(({ from, to }) => from <= ms && ms < to)
+
+/** Whether the request had to wait because `report` had no ready Pod. */
+export function wasHeld(history: History, { from, to }: Request): boolean {
+  return to - from >= QUICK_MS && !history.pods(REPORT_PODS).some((pod) => isReadyAt(pod, from))
+}
+
+/** The Pod of `report` that answered a held request; undefined for all other requests. */
+export function startedFor(history: History, request: Request): PodLife | undefined {
+  if (request.status !== 200 || !wasHeld(history, request)) return undefined
+  return history
+    .pods(REPORT_PODS)
+    .find(({ name, firstSeenMs }) => name === request.pod && firstSeenMs < request.to)
+}
