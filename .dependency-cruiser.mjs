@@ -178,6 +178,7 @@ export const COMMON = [
   'src/lib/quoted.ts',
   'src/lib/resources.ts',
   'src/lib/text-file.ts',
+  'src/lib/time.ts',
   'src/lib/words.ts',
 ]
 

@@ -81,7 +81,9 @@ test(
   async ({ page, browser, halab: _built }) => {
     await using stack = new AsyncDisposableStack()
     const halab = stack.adopt(await startHalab(), (started) => started.stop())
-    stack.defer(async () => void (await page.goto('about:blank')))
+    stack.defer(async () => {
+      await page.goto('about:blank')
+    })
     await page.goto(await halab.link('/class/'))
     await expect(page.locator('.opening-form')).toBeVisible()
     const { code } = await openClass(page, 'Meshes')

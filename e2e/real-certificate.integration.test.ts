@@ -23,7 +23,7 @@ interface Served {
 }
 
 /** Runs a command with the state of `machine`, and returns its line of JSON. A server continues until `stop`. */
-async function halab<T>(folder: string, machine: string, args: readonly string[], env = {}) {
+async function halab(folder: string, machine: string, args: readonly string[], env = {}) {
   const own = { HALAB_STATE: join(folder, machine), HALAB_RUNTIME: join(folder, 'run') }
   const command = execa(join(checkoutDir, 'halab'), [...args, '--json'], {
     cwd: folder,
@@ -36,7 +36,7 @@ async function halab<T>(folder: string, machine: string, args: readonly string[]
   }
   onTestFinished(stop)
   for await (const line of createInterface({ input: command.stdout }))
-    return { said: JSON.parse(line) as T, stop }
+    return { said: JSON.parse(line) as unknown, stop }
   throw new Error((await command).stderr)
 }
 
@@ -62,13 +62,13 @@ test('a class has a real certificate, and keeps its seats when that is renewed',
   await save('fullchain.pem', old.cert + issuer.pem.cert)
   await save('privkey.pem', old.key)
   const serve = (...args: string[]) =>
-    halab<Served>(folder, 'server', ['serve', '--pool', '0', ...FILES, ...args])
+    halab(folder, 'server', ['serve', '--pool', '0', ...FILES, ...args])
 
   const first = await serve('--port', '0', '--lan', ADDRESS)
-  const { port } = first.said
+  const { port } = first.said as Served
   expect(first.said).not.toHaveProperty('fingerprint')
   const open = ['class', 'open', 'HA day', '--shared-user']
-  const { joinUrl } = (await halab<ClassState>(folder, 'server', open)).said
+  const { joinUrl } = (await halab(folder, 'server', open)).said as ClassState
   const words = ['join', joinUrl, '--name', 'Ann', '--port', '0', '--pool', '0']
   const trust = { NODE_EXTRA_CA_CERTS: join(folder, 'root.pem') }
   expect((await halab(folder, 'laptop', words)).said).toMatchObject({
@@ -89,5 +89,5 @@ test('a class has a real certificate, and keeps its seats when that is renewed',
   await Promise.all([again.stop(), second.stop()])
 
   // Without --lan, the address is the certificate's first name that is not a wildcard.
-  expect(new URL((await serve('--port', '0')).said.url).hostname).toBe(NAME)
+  expect(new URL(((await serve('--port', '0')).said as Served).url).hostname).toBe(NAME)
 })

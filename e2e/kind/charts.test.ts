@@ -62,7 +62,7 @@ function factsOf(object: Manifest): unknown {
   if (nameOf(object) === 'ConfigMap/linkerd-config')
     return comparable({ ...object, data: { ...(object['data'] as object), values: 'any' } })
   if (object.kind !== 'CustomResourceDefinition') return comparable(object)
-  const spec = object['spec'] as V1CustomResourceDefinitionSpec
+  const spec = object['spec'] as Pick<V1CustomResourceDefinitionSpec, 'versions'>
   const versions = spec.versions.map(({ name, served, storage, deprecated, ...more }) => [
     { name, served, storage, deprecated },
     storage && {
@@ -114,11 +114,10 @@ describe.for([
     init.args = init.args!.with(-1, proxyInit.ignoreOutboundPorts)
     delete proxy.securityContext?.capabilities
     const trustAnchors = certificates.trustAnchor
-    proxy.env = proxy.env!.map((each) =>
-      each.name.endsWith('TRUST_ANCHORS')
-        ? { name: each.name, value: `${trustAnchors.trim()}\n` }
-        : each,
-    )
+    for (const each of proxy.env!.filter(({ name }) => name.endsWith('TRUST_ANCHORS'))) {
+      delete each.valueFrom
+      each.value = `${trustAnchors.trim()}\n`
+    }
     const object = { spec: { containers: [{ name: 'web', ports: containers[0]?.ports ?? [] }] } }
     const around = { 'linkerd.io/inject': 'enabled' }
     const question = { kind: 'Pod', namespace: 'shop', object, around, trustAnchors }

@@ -17,7 +17,7 @@ it('returns only numbers and Pod names from damaged lines', () => {
   const lines = Array.from({ length: 2000 }, (_, seed) => {
     const at = drawFrom(seed, 'at', ANSWERED.length)
     const rest = ANSWERED.slice(at + drawFrom(seed, 'cut', 4))
-    return ANSWERED.slice(0, at) + junk[drawFrom(seed, 'junk', junk.length)] + rest
+    return ANSWERED.slice(0, at) + junk[drawFrom(seed, 'junk', junk.length)]! + rest
   })
   const requests = requestsIn(lines, ORIGIN)
   expect(requests.length).toBeGreaterThan(0)

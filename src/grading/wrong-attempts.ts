@@ -40,7 +40,9 @@ export function createWrongAttempts(): WrongAttempts {
     tasks.set(id, task)
     return task
   }
-  const excuse = ({ code, untouched }: Seen) => void (code !== null && untouched.add(code))
+  const excuse = ({ code, untouched }: Seen) => {
+    if (code !== null) untouched.add(code)
+  }
 
   return {
     see(graded) {
