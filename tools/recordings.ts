@@ -10,12 +10,16 @@ import { replaceFile } from '../src/lib/disk/index.ts'
 import { launchRun } from '../src/lab/engines/launch.ts'
 import { HalabError } from '../src/lib/errors.ts'
 import { gateRun } from '../src/grading/gate/index.ts'
+import type { LabSpec } from '../src/grading/labs/lab-definition.ts'
+import { loadLab } from '../src/grading/labs/load.ts'
+import { programsOf } from '../src/wire/addons.ts'
+import { needsKind } from '../src/wire/lab.ts'
 import { checkoutDir } from '../src/lib/paths.ts'
 import { formatRecording, downsampled } from '../src/evidence/recording/index.ts'
 import { readTextFile } from '../src/lib/text-file.ts'
 import { EXIT } from '../src/cli/exit.ts'
 import { type Io, note, print, printJson } from '../src/cli/output/io.ts'
-import { programsOfLabs } from '../src/cli/commands/machine/lab-programs.ts'
+import { leftOutText, ownEngine, requireKindFor } from '../src/cli/commands/machine/lab-engine.ts'
 import { prepare } from '../src/cli/commands/machine/prepare.ts'
 import { packedFor, recordingOf } from '../src/cli/commands/runs/record.ts'
 
@@ -33,7 +37,7 @@ const MAX_BYTES = 60_000
 
 interface Script {
   readonly name: string
-  readonly lab: string
+  readonly spec: LabSpec
   readonly title: string
   /** Commands that run before the recording begins; usually empty. */
   readonly preparation: string
@@ -45,19 +49,23 @@ interface Made {
   readonly bytes: number
 }
 
-/** Makes the named recordings, or all. Throws `unknown-recording`, `bad-recording-script`, `recording-failed`. */
+/** Makes the named recordings, or all that do not need kind. Throws `unknown-recording`, `bad-recording-script`, `recording-failed`. */
 export async function recordings(
   only: readonly string[],
   io: Io,
   signal: AbortSignal,
 ): Promise<number> {
-  const scripts = await readScripts(only)
-  const programs = await programsOfLabs(scripts.map(({ lab }) => lab))
-  await prepare({ signal, programs })
+  const all = await readScripts(only)
+  const scripts = all.filter(({ spec }) => only.length > 0 || !needsKind(spec))
+  const left = all.filter((script) => !scripts.includes(script)).map(({ name }) => name)
+  if (left.length > 0) note(io, leftOutText(left))
+  await requireKindFor(scripts.map(({ spec }) => spec))
+  for (const { spec } of scripts)
+    await prepare({ signal, programs: programsOf(spec.addons), engine: ownEngine([spec]) })
   await mkdir(FILES, { recursive: true })
   const made: Made[] = []
   for (const script of scripts) {
-    note(io, `${script.name}: ${script.title} (${script.lab})`)
+    note(io, `${script.name}: ${script.title} (${script.spec.id})`)
     const one = await make(script, signal)
     made.push(one)
     if (!io.json) print(io, `${one.name}: ${one.lines} lines, ${one.bytes} bytes`)
@@ -67,11 +75,16 @@ export async function recordings(
 }
 
 async function make(
-  { name, lab, title, preparation, source }: Script,
+  { name, spec, title, preparation, source }: Script,
   signal: AbortSignal,
 ): Promise<Made> {
   const agent = await launchRun(
-    { lab, programs: await programsOfLabs([lab]), unattended: true },
+    {
+      lab: spec.id,
+      engine: ownEngine([spec]),
+      programs: programsOf(spec.addons),
+      unattended: true,
+    },
     signal,
   )
   await using run = await gateRun(agent, signal)
@@ -134,5 +147,6 @@ async function readScript(name: string): Promise<Script> {
   const [before = '', after] = source.split(/^# begin\n/m)
   const acts =
     after === undefined ? { preparation: '', source } : { preparation: before, source: after }
-  return { name, lab: fact('lab'), title: fact('title'), ...acts }
+  const { spec } = await loadLab(checkoutDir, fact('lab'))
+  return { name, spec, title: fact('title'), ...acts }
 }

@@ -4,6 +4,10 @@ import type { LabState, PausedBy } from './evidence.ts'
 import type { TeamSummary } from './teams-api.ts'
 
 export type EngineName = 'namespaces' | 'kind' | 'pods'
+
+/** Whether kind is the only engine of a lab. No class can run such a lab. */
+export const needsKind = ({ engines }: Pick<LabSummary, 'engines'>): boolean =>
+  engines.every((name) => name === 'kind')
 /** An engine, and the reasons why it cannot run on this machine; none if it can. */
 export interface EngineListing {
   readonly name: EngineName

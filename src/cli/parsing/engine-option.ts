@@ -2,9 +2,9 @@
 import { Option } from 'commander'
 
 export function engineOption(): Option {
-  return new Option('--engine <engine>', 'how the nodes are run')
-    .choices(['namespaces', 'kind', 'pods'])
-    .default('namespaces')
+  const description =
+    'how the nodes are run; by default namespaces, or kind for a lab that needs it'
+  return new Option('--engine <engine>', description).choices(['namespaces', 'kind', 'pods'])
 }
 
 /** For servers and classes. `kind` is not offered here, because it is chosen for each lab, and never in a class. */

@@ -7,7 +7,7 @@ import { manualPage } from '../../lib/manual.ts'
 import { HalabError } from '../../lib/errors.ts'
 import { didYouMean } from '../../lib/nearest.ts'
 import { checkoutDir } from '../../lib/paths.ts'
-import type { EngineName, LabSummary } from '../../wire/lab.ts'
+import { type EngineName, type LabSummary, needsKind } from '../../wire/lab.ts'
 import type { Grader } from '../grader.ts'
 import { foldersOf, labIdsIn } from './extension.ts'
 import { mistakesInGrader } from './grader-mistakes.ts'
@@ -82,7 +82,19 @@ export function requireEngine(spec: LabSpec, engine: EngineName): void {
   throw new HalabError(
     'bad-engine',
     `${id} does not run on engine ${engine}${why ? `: ${why}` : ''}`,
-    { hint: `It runs on ${engines.join(', ')}.` },
+    { hint: `It runs on ${engines.join(', ')}.${needsKind(spec) ? ' Use --engine kind.' : ''}` },
+  )
+}
+
+/** Throws `bad-engine` for a lab that needs kind. The containers of kind are privileged, so they run only one's own work. */
+export function requireSharedEngine(spec: LabSpec): void {
+  if (!needsKind(spec)) return requireEngine(spec, 'namespaces')
+  throw new HalabError(
+    'bad-engine',
+    `${spec.id} runs only on the engine kind, which is not used for classes or submissions`,
+    {
+      hint: 'Choose another lab. Learners can run this one on their own computers, with Docker or Podman.',
+    },
   )
 }
 

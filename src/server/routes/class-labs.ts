@@ -1,6 +1,6 @@
 /** Routes with which instructors start labs in advance, and inject faults into the labs of learners. */
 import type { FastifyInstance } from 'fastify'
-import { loadLab, requireEngine } from '../../grading/labs/load.ts'
+import { loadLab, requireSharedEngine } from '../../grading/labs/load.ts'
 import type { ClassState } from '../../wire/class-api.ts'
 import { CLASS_FAULT, LABS } from '../class/input.ts'
 import { classState } from '../class/state.ts'
@@ -17,7 +17,7 @@ export function classLabRoutes(app: FastifyInstance, context: ServerContext): vo
     const { lab, count } = check(LABS, request.body)
     const record = classOf(context, request)
     const { spec } = await loadLab(root, lab)
-    requireEngine(spec, 'namespaces')
+    requireSharedEngine(spec)
     await classLabs.order(record, lab, count ?? null)
     feeds.push()
     return classState(classSources, record, visitorOf(request).person)

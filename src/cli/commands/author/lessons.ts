@@ -16,10 +16,11 @@ import {
   withEarlierParts,
 } from '../../../course/check/index.ts'
 import { checkoutDir } from '../../../lib/paths.ts'
-import type { EngineName } from '../../../wire/lab.ts'
+import { type EngineName, needsKind } from '../../../wire/lab.ts'
 import type { ForCourse } from '../../parsing/course-option.ts'
 import { EXIT } from '../../exit.ts'
 import { type Io, note, paint, printJson } from '../../output/io.ts'
+import { noteLeftOut, ownEngine, requireKindFor } from '../machine/lab-engine.ts'
 import { programsOfLabs } from '../machine/lab-programs.ts'
 import { lessonMistakes } from '../../output/lesson-mistakes.ts'
 import { prepare } from '../machine/prepare.ts'
@@ -32,9 +33,9 @@ export interface LessonsOptions extends ForCourse {
   readonly only: readonly string[]
   /**
    * The engine of the labs. Lessons whose lab does not run on this engine are left out, or refused if `only` names
-   * them.
+   * them. If absent, the labs' own engine is used.
    */
-  readonly engine: EngineName
+  readonly engine?: EngineName
   readonly seed?: number
   /** After this many minutes, no further lesson starts, and the lessons that were left out are listed. */
   readonly minutes?: number
@@ -47,10 +48,11 @@ export interface LessonsOptions extends ForCourse {
  * that is written beside it.
  */
 export async function lessons(
-  { only, engine, seed = LESSON_SEED, minutes, jobs, course: root = checkoutDir }: LessonsOptions,
+  options: LessonsOptions,
   io: Io,
   signal: AbortSignal,
 ): Promise<number> {
+  const { only, seed = LESSON_SEED, minutes, jobs, course: root = checkoutDir } = options
   const all = await loadLabs(root)
   const mistakes = await lessonMistakes(root, all)
   // A mistake with an empty `path` means that a lesson cannot be read. Other lessons can still be run by their names.
@@ -66,7 +68,7 @@ export async function lessons(
   )
   const course = withEarlierParts(choose(readable, only), readable)
   mustBeFine(mistakes.find((each) => course.some(({ file }) => file === each.file)))
-  const chosen = onEngine(course, all.labs, engine, only.length > 0)
+  const { engine, chosen } = await onEngine(course, all.labs, options, io)
   const labs = new Set(chosen.flatMap(({ lab }) => lab ?? []))
   await prepare({ signal, engine, programs: await programsOfLabs([...labs], root) })
   // With --json, the reports go to stderr, because stdout holds only the JSON.
@@ -120,18 +122,25 @@ function choose(course: readonly Lesson[], only: readonly string[]): readonly Le
   return course.filter((lesson) => only.length === 0 || only.some((word) => isMeant(lesson, word)))
 }
 
-function onEngine(
+/** The engine, and the lessons that run on it. Throws `bad-engine`, and the errors of `requireKindFor`. */
+async function onEngine(
   course: readonly Lesson[],
   labs: readonly LoadedLab[],
-  engine: EngineName,
-  named: boolean,
-): readonly Lesson[] {
-  return course.filter(({ lab }) => {
-    const spec = labs.find((each) => each.spec.id === lab)?.spec
-    // A lesson whose lab is missing or broken is not left out. It reports the problem when it is run.
-    if (spec && named) requireEngine(spec, engine)
-    return !spec || runsOn(spec, engine)
-  })
+  { only, engine: wanted }: LessonsOptions,
+  io: Io,
+): Promise<{ readonly engine: EngineName; readonly chosen: readonly Lesson[] }> {
+  // A lesson whose lab is missing or broken is not left out. It reports the problem when it is run.
+  const specsOf = (some: readonly Lesson[]) =>
+    labs.map(({ spec }) => spec).filter(({ id }) => some.some(({ lab }) => lab === id))
+  const engine = wanted ?? ownEngine(only.length > 0 ? specsOf(course) : [])
+  const named = course.filter(({ id, lab }) => only.some((word) => word === id || word === lab))
+  // A module may have labs that need kind beside others. They are left out, as in a run of the whole course.
+  const demanded = only.length > 0 ? specsOf(course).filter((spec) => !needsKind(spec)) : []
+  for (const spec of [...specsOf(named), ...demanded]) requireEngine(spec, engine)
+  noteLeftOut(specsOf(course), engine, io)
+  const chosen = course.filter((each) => specsOf([each]).every((spec) => runsOn(spec, engine)))
+  await requireKindFor(specsOf(chosen))
+  return { engine, chosen }
 }
 
 function isMeant({ id, module, lab }: Lesson, word: string): boolean {

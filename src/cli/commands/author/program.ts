@@ -19,7 +19,7 @@ Examples:
   halab serve --course my-course             open it in a browser`
 
 interface VerifyWords extends ForCourse {
-  readonly engine: EngineName
+  readonly engine?: EngineName
   readonly repeat?: number
   readonly jobs?: number
   readonly minutes?: number
@@ -34,7 +34,7 @@ interface VerifyWords extends ForCourse {
   readonly fresh?: boolean
 }
 interface LessonsWords extends ForCourse {
-  readonly engine: EngineName
+  readonly engine?: EngineName
   readonly seed?: number
   readonly jobs?: number
   readonly minutes?: number

@@ -17,11 +17,13 @@ import { programsOf } from '../../../wire/addons.ts'
 import type { EngineName } from '../../../wire/lab.ts'
 import { courseOf } from '../../../grading/labs/load.ts'
 import type { ForCourse } from '../../parsing/course-option.ts'
+import { ownEngine, requireKindFor } from '../machine/lab-engine.ts'
 import { prepare } from '../machine/prepare.ts'
 import type { PlannedLab } from './verify-plans.ts'
 
 export interface LiveOptions extends ForCourse {
-  readonly engine: EngineName
+  /** If absent, the labs' own engine is used. */
+  readonly engine?: EngineName
   /** Number of rounds. From the second round on, only the solutions and the attempts are run. */
   readonly repeat?: number
   /** Number of labs to run in parallel. */
@@ -45,17 +47,19 @@ export async function runLive(
   report: (row: GateRow) => void,
   signal: AbortSignal,
 ): Promise<GateRow[]> {
-  const { engine, repeat = 1, jobs = 1, minutes, seed, record = false } = options
+  const specs = labs.map(({ lab }) => lab.spec)
+  const { engine = ownEngine(specs), repeat = 1, jobs = 1, minutes, seed, record = false } = options
   const { course = checkoutDir } = options
   if (record && engine === 'pods')
     throw new HalabError('usage', 'trials cannot be recorded on the engine pods', {
       hint: 'Record them with --engine namespaces or --engine kind.',
     })
   if (labs.length === 0) return []
+  await requireKindFor(specs)
   const programs = new Map(labs.map(({ lab: { spec } }) => [spec.id, programsOf(spec.addons)]))
   await prepare({ signal, engine, programs: [...new Set([...programs.values()].flat())] })
   // A recording needs no memory, because its files say which trials are done.
-  const memory = options.resume && !record && (await memoryOf(labs, options))
+  const memory = options.resume && !record && (await memoryOf(labs, engine, options))
   const start: StartRun = async (lab) => {
     const request = { lab, course, engine, programs: programs.get(lab) ?? [], tape: record }
     const agent = await launchRun(
@@ -86,7 +90,8 @@ export async function runLive(
 
 async function memoryOf(
   labs: readonly PlannedLab[],
-  { engine, resume }: LiveOptions,
+  engine: EngineName,
+  { resume }: LiveOptions,
 ): ReturnType<typeof openMemory> {
   const folder = join(stateDir(), 'gate', engine)
   if (resume === 'fresh') await forgetAll(folder)

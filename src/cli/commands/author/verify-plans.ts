@@ -27,11 +27,14 @@ import { checkoutDir } from '../../../lib/paths.ts'
 import type { EngineName } from '../../../wire/lab.ts'
 import type { ForCourse } from '../../parsing/course-option.ts'
 import { type Io, note } from '../../output/io.ts'
+import { noteLeftOut, ownEngine } from '../machine/lab-engine.ts'
 
 export interface PlanOptions extends ForCourse {
   /** Ids of the labs to verify. If the list is empty, all labs are verified. */
   readonly labs: readonly string[]
-  readonly engine: EngineName
+  readonly engine?: EngineName
+  /** If true, the stored trials are graded again, and no lab starts. */
+  readonly replay?: boolean
   /** Names of the trials to run. If absent, all trials run. */
   readonly only?: readonly string[]
   /**
@@ -48,8 +51,8 @@ export interface PlannedLab {
 
 /** Throws `lab-broken`, `bad-engine`, `no-solution`, `bad-attempt`, `unknown-trial`. */
 export async function plannedLabs(options: PlanOptions, io: Io): Promise<PlannedLab[]> {
-  const { labs: ids, engine, sample, only, course = checkoutDir } = options
-  const loaded = await labsToVerify(course, ids, engine)
+  const { labs: ids, sample, only, course = checkoutDir } = options
+  const loaded = await labsToVerify(options, io)
   if (ids.length === 0 && loaded.some(({ spec }) => spec.id === sample))
     throw new HalabError(
       'usage',
@@ -93,21 +96,29 @@ function narrowed(labs: readonly PlannedLab[], only: readonly string[]): Planned
     .filter(({ plan }) => plan.length > 0)
 }
 
-/** Loads the labs with these ids or, if there are no ids, all labs in the course's folder that run on this engine. */
-async function labsToVerify(
-  course: string,
-  ids: readonly string[],
-  engine: EngineName,
-): Promise<readonly LoadedLab[]> {
-  if (ids.length > 0) {
-    const named = await Promise.all(ids.map((id) => loadLab(course, id)))
-    for (const { spec } of named) requireEngine(spec, engine)
-    return named
-  }
+/**
+ * Loads the named labs or, if none is named, all labs in the course's folder that run on the engine. A replay starts no
+ * lab, so without `--engine` it takes the labs of every engine.
+ */
+async function labsToVerify(options: PlanOptions, io: Io): Promise<readonly LoadedLab[]> {
+  const { labs: ids, course = checkoutDir } = options
+  const labs = await (ids.length > 0
+    ? Promise.all(ids.map((id) => loadLab(course, id)))
+    : labsOfFolder(course))
+  if (options.replay && !options.engine) return labs
+  const specs = labs.map(({ spec }) => spec)
+  const named = ids.length > 0 ? specs : []
+  const { engine = ownEngine(named) } = options
+  for (const spec of named) requireEngine(spec, engine)
+  noteLeftOut(specs, engine, io)
+  return labs.filter(({ spec }) => runsOn(spec, engine))
+}
+
+async function labsOfFolder(course: string): Promise<readonly LoadedLab[]> {
   const { labs, broken } = await loadLabs(course)
   const [first] = broken
-  if (!first) return labs.filter((lab) => courseOf(lab) === course && runsOn(lab.spec, engine))
-  throw labError(first)
+  if (first) throw labError(first)
+  return labs.filter((lab) => courseOf(lab) === course)
 }
 
 async function planOf(lab: LoadedLab, key: string | undefined): Promise<PlannedLab> {

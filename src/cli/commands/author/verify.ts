@@ -15,8 +15,6 @@ export interface VerifyOptions extends PlanOptions, LiveOptions {
   readonly junit?: string
   /** If true, no lab starts while the files of any lab have warnings. */
   readonly strict?: boolean
-  /** If true, the stored trials are graded again, and no lab starts. */
-  readonly replay?: boolean
 }
 
 /**

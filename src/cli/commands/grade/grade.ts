@@ -2,7 +2,7 @@
 import { join } from 'node:path'
 import { HalabError } from '../../../lib/errors.ts'
 import { contentOf } from '../../../grading/gate/index.ts'
-import { courseOf, loadLab, requireEngine } from '../../../grading/labs/load.ts'
+import { courseOf, loadLab, requireSharedEngine } from '../../../grading/labs/load.ts'
 import type { LoadedLab } from '../../../grading/labs/loaded-lab.ts'
 import { checkoutDir, stateDir } from '../../../lib/paths.ts'
 import { coresHere, memoryHere } from '../../../lib/resources.ts'
@@ -90,7 +90,7 @@ async function reportOf(
   const course = courseOf(lab)
   const timeoutMs = timeoutMsOf(options)
   const { id, title } = lab.spec
-  requireEngine(lab.spec, 'namespaces')
+  requireSharedEngine(lab.spec)
   const { submissions, skipped } = await findSubmissions(options.work, layoutOf(options))
   for (const file of [options.junit, options.csv])
     if (file !== undefined) await mustBeWritable(file)

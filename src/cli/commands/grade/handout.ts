@@ -1,5 +1,5 @@
 /** `halab handout`: writes what students need to know to do a lab as homework. */
-import { courseOf, labSummary, loadLab, requireEngine } from '../../../grading/labs/load.ts'
+import { courseOf, labSummary, loadLab, requireSharedEngine } from '../../../grading/labs/load.ts'
 import { checkoutDir } from '../../../lib/paths.ts'
 import { EXIT } from '../../exit.ts'
 import { type Io, note, print, printJson } from '../../output/io.ts'
@@ -15,7 +15,7 @@ export interface HandoutOptions extends ForCourse, Terms {
 export async function handout(id: string, options: HandoutOptions, io: Io): Promise<number> {
   const { course = checkoutDir, out, ...terms } = options
   const loaded = await loadLab(course, id)
-  requireEngine(loaded.spec, 'namespaces')
+  requireSharedEngine(loaded.spec)
   const isBuiltIn = courseOf(loaded) === checkoutDir
   const markdown = handoutText({ ...terms, lab: labSummary(loaded.spec), isBuiltIn })
   if (out !== undefined) await writeOutput(out, Buffer.from(markdown))

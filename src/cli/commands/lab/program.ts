@@ -33,7 +33,7 @@ Examples:
   halab exec mine workstation -- sh -c 'kubectl get pods -A | grep etcd'`
 
 interface UpWords extends ForCourse {
-  readonly engine: EngineName
+  readonly engine?: EngineName
   readonly name?: string
   readonly seed?: number
   readonly wait: 'usable' | 'ready'

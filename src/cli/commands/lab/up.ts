@@ -13,12 +13,13 @@ import { type BootProgress, bootProgress, stageName } from './boot-progress.ts'
 import type { ForCourse } from '../../parsing/course-option.ts'
 import { EXIT } from '../../exit.ts'
 import { type Io, note, paint, print, printJson } from '../../output/io.ts'
+import { ownEngine, requireKindFor } from '../machine/lab-engine.ts'
 import { prepare } from '../machine/prepare.ts'
 import { showAdviceOn } from '../../output/show-mistake.ts'
 
 export interface UpOptions extends ForCourse {
   readonly lab: string
-  readonly engine: EngineName
+  readonly engine?: EngineName
   readonly name?: string
   readonly seed?: number
   readonly wait: 'usable' | 'ready'
@@ -28,10 +29,12 @@ const FOLLOW_AGAIN_MS = 250
 
 /** Starts a lab and waits for it. Throws `no-cpu` on a full machine. If `signal` aborts, it ends the lab and throws `interrupted`. */
 export async function up(options: UpOptions, io: Io, signal: AbortSignal): Promise<number> {
-  const { lab, engine, name, seed, wait, course = checkoutDir } = options
+  const { lab, name, seed, wait, course = checkoutDir } = options
   const loaded = await loadLab(course, lab)
   const { spec } = loaded
+  const { engine = ownEngine([spec]) } = options
   requireEngine(spec, engine)
+  await requireKindFor([spec])
   await showAdviceOn(course, [loaded], io)
   const programs = programsOf(spec.addons)
   await prepare({ onProgress: progressPrinter(io.stderr), signal, programs, engine })

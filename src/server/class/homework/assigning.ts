@@ -1,5 +1,5 @@
 /** What instructors do with assignments. Each change is written to the class's log. */
-import { loadLab, requireEngine } from '../../../grading/labs/load.ts'
+import { loadLab, requireSharedEngine } from '../../../grading/labs/load.ts'
 import { HalabError } from '../../../lib/errors.ts'
 import { clockWords } from '../../../lib/words.ts'
 import type {
@@ -48,7 +48,7 @@ export function createAssigning(sources: Sources): Assigning {
 
   async function assigned(record: ClassRecord, lab: string): Promise<AssignedLab> {
     const { spec } = await loadLab(root, lab)
-    requireEngine(spec, 'namespaces')
+    requireSharedEngine(spec)
     requireAllowed({ lab }, record, course)
     const lesson = course.find((each) => each.lab === lab)?.id
     if (lesson === undefined)
