@@ -21,7 +21,13 @@ export const modules: readonly Module[] = [
   { id: 'etcd', label: 'etcd', electives: ['majority-lost', 'distant-zones'] },
   { id: 'nodes', label: 'Nodes and workloads' },
   { id: 'knative', label: 'Knative Serving', optional: 'if you run Knative', track: 'add-ons' },
-  { id: 'linkerd', label: 'Linkerd', optional: 'if you run Linkerd', track: 'add-ons' },
+  {
+    id: 'linkerd',
+    label: 'Linkerd',
+    optional: 'if you run Linkerd',
+    track: 'add-ons',
+    electives: ['mesh-issuer'],
+  },
   {
     id: 'production',
     label: 'In production',
