@@ -110,6 +110,15 @@ describe('after the expiry', () => {
     expect(await check('recovered')).toBe('fail not-expired')
   })
 
+  it('refuses a Pod that was created while the injector did not answer', async () => {
+    const { pod, proxies, renew, requests, check } = lab()
+    proxies(10_000, 'web-1', 'web-1')
+    pod(15_000, 'shop', 'web-2', { sidecars: [] })
+    renew(20_000)
+    requests(1_000, 50_000, 'served')
+    expect(await check('recovered')).toBe('fail pod-without-proxy')
+  })
+
   it('needs new certificates even if the shop still answers', async () => {
     const { issuer, note, proxies, requests, check } = lab()
     proxies(10_000, 'web-1', 'web-1')

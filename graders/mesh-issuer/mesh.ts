@@ -27,7 +27,8 @@ export function notRenewed(context: GraderContext): Verdict | null {
 
 function withoutProxy(history: History): Verdict | null {
   const bare = history
-    .pods({ namespace: 'shop', owner: 'ReplicaSet/' })
+    .pods({ namespace: 'shop' })
+    .filter(({ owner }) => owner?.startsWith('ReplicaSet/'))
     .find((pod) => isPresent(pod) && !pod.sidecars.includes(PROXY))
   if (!bare) return null
   return fail(

@@ -26,5 +26,8 @@ install_issuer
 until_code recovered proxies-expired
 kubectl -n linkerd rollout restart deployment linkerd-destination linkerd-proxy-injector
 kubectl -n linkerd rollout status deployment --timeout=400s
+# Until the new injector answers, a new Pod would start without a proxy.
+until [ "$(kubectl -n linkerd get pods -o name | wc -l)" = 3 ]; do sleep 2; done
+until kubectl -n shop run trial --image=halab.dev/web:1 --dry-run=server -o yaml | grep linkerd-proxy >/dev/null; do sleep 2; done
 kubectl -n shop rollout restart deployment web
 until_code recovered ok

@@ -112,6 +112,7 @@ export const ON_THE_WAY: Readonly<Record<string, readonly string[]>> = {
   'kubectl-hangs': ['agent-idle'],
   'linkerd-ha': ['too-few-nodes', 'update-stuck'],
   'linkerd-two-nodes': ['still-waiting'],
+  'mesh-issuer': ['not-renewed'],
   'nothing-saves': ['not-refused'],
   'replace-member': ['new-member-not-started', 'still-learner'],
   'shrinking-shop': ['shop-shrank'],
