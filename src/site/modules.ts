@@ -34,7 +34,13 @@ export const modules: readonly Module[] = [
     track: 'add-ons',
     electives: ['knative-requests', 'knative-autoscaler'],
   },
-  { id: 'linkerd', label: 'Linkerd', optional: 'if you run Linkerd', track: 'add-ons' },
+  {
+    id: 'linkerd',
+    label: 'Linkerd',
+    optional: 'if you run Linkerd',
+    track: 'add-ons',
+    electives: ['mesh-issuer'],
+  },
   {
     id: 'production',
     label: 'In production',
