@@ -70,10 +70,10 @@ test('over the budget, the core runs, and the rest is named', async () => {
 
 test('a lab that needs kind has a job on kind, and none on the default engine', async () => {
   const titles = (await allJobs()).map(titleOf)
-  expect(titles.filter((title) => title.endsWith(' mesh-outages'))).toEqual([
-    'kind-course mesh-outages',
+  expect(titles.filter((title) => title.endsWith(' mesh-issuer'))).toEqual([
+    'kind-course mesh-issuer',
   ])
-  expect(await affected('labs/mesh-outages/lab.ts')).toEqual([])
+  expect(await affected('labs/mesh-issuer/lab.ts')).toEqual([])
 })
 
 test('the shards together have every job exactly once', async () => {

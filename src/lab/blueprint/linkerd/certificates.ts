@@ -6,7 +6,7 @@ import type { Authority, PemPair } from '../certificates.ts'
 import { LINKERD_NAMESPACE, linkerdValues } from './values.ts'
 
 export interface LinkerdCertificates {
-  /** Certificate of the trust anchor, in PEM. Its key is discarded, as by `linkerd install`. */
+  /** Certificate of the trust anchor, in PEM. Its key is discarded. */
   readonly trustAnchor: string
   readonly issuer: PemPair
   readonly proxyInjector: PemPair
