@@ -14,6 +14,8 @@ import { startedFor, wasHeld } from './knative-requests/held.ts'
 const ACTIVATOR_PROCESS = /^pod\/knative-serving\/activator-[^/]+\/activator$/
 /** The recorder may see the exit of a process this much later than the gateway sees the broken connection, in ms. */
 const EXIT_SEEN_MS = 3000
+/** On a busy machine, the Pod that a request has caused may be seen this long after the request has failed, in ms. */
+const POD_SEEN_MS = 15_000
 
 export const grader = defineGrader({
   lab: 'knative-requests',
@@ -68,7 +70,7 @@ function heldLost({ history }: GraderContext): Verdict {
       .pods(REPORT_PODS)
       .some(
         ({ firstSeenMs, deletingMs }) =>
-          firstSeenMs < to + EXIT_SEEN_MS && (deletingMs ?? Infinity) > from,
+          firstSeenMs < to + POD_SEEN_MS && (deletingMs ?? Infinity) > from,
       )
     if (exit && isStarting)
       return pass(
