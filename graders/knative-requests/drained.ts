@@ -23,14 +23,24 @@ const AFTERWARDS_MS = 3000
 
 export function drained(context: GraderContext): Verdict {
   const { history } = context
-  const verdicts = WORKERS.flatMap((node) =>
+  const attempts = WORKERS.flatMap((node) =>
     nodeCordoned(history, node).holding.map((cordoned) => ({ node, cordoned })),
   )
     .filter(({ cordoned }) => cordoned.from > (history.readyMs ?? Infinity))
     .sort((a, b) => a.cordoned.from - b.cordoned.from)
-    .flatMap(({ node, cordoned }) => attempt(context, node, cordoned) ?? [])
+    .flatMap(({ node, cordoned }) => {
+      const verdict = attempt(context, node, cordoned)
+      return verdict ? [{ cordoned, verdict }] : []
+    })
+  const lastMs = attempts.at(-1)?.cordoned.from ?? 0
+  const verdicts = attempts.map(({ verdict }) => verdict)
+  // If both workers are cordoned, the one that was really drained counts.
+  const emptied = attempts.findLast(
+    ({ cordoned, verdict }) => cordoned.to > lastMs && verdict.code !== 'still-there',
+  )
   return (
     verdicts.find(({ status }) => status === 'pass') ??
+    emptied?.verdict ??
     verdicts.at(-1) ??
     fail('nothing-drained', 'No worker with an activator has been drained. Drain one.')
   )
