@@ -74,6 +74,8 @@ export function mistakeText({ file, line, column, path, message }: AuthorMistake
 export const runsOn = ({ engines }: LabSpec, engine: EngineName): boolean =>
   engines.includes(engine) || (engine === 'pods' && engines.includes('namespaces'))
 
+export type { LabSpec }
+
 /** Throws `bad-engine` if the lab does not run on this engine. The error contains the reason if the lab gives one. */
 export function requireEngine(spec: LabSpec, engine: EngineName): void {
   if (runsOn(spec, engine)) return

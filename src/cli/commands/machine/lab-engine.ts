@@ -1,11 +1,9 @@
 /** Chooses the engine for the labs of a command, some of which may run only on kind. */
-import { type LoadedLab, runsOn } from '../../../grading/labs/load.ts'
+import { type LabSpec, runsOn } from '../../../grading/labs/load.ts'
 import { engineSupportOf } from '../../../lab/engines/machine.ts'
 import { HalabError } from '../../../lib/errors.ts'
 import { type EngineName, needsKind } from '../../../wire/lab.ts'
 import { type Io, note } from '../../output/io.ts'
-
-type LabSpec = LoadedLab['spec']
 
 /** The engine of a command without `--engine`: kind if all labs that it names need kind, and otherwise the default. */
 export function ownEngine(named: readonly LabSpec[]): EngineName {
