@@ -7,11 +7,9 @@ const NODE_PORT = 30_080
 const PORT = 8080
 /** Time for kube-proxy and the proxies to learn that a Pod is ending, so that replacing a Pod fails no request. */
 const DRAIN_SECONDS = 5
-/** Without a request, a container gets almost no CPU time on a busy node, and the shop fails for that reason alone. */
-const CPU = '100m'
 const START_MS = 180_000
 
-/** The requests of the shop's users. kube-proxy on cp-1 forwards each request to `web`. */
+/** The requests of the shop's users. cp-1 runs no Pod of the shop, and forwards each request to `web`. */
 export const SHOP_PROBE = {
   name: 'shop',
   url: `http://cp-1:${NODE_PORT}/`,
@@ -19,28 +17,19 @@ export const SHOP_PROBE = {
   timeoutMs: 3_000,
 } as const
 
-/** Installs the shop, and waits until both of its Pods are ready. `placement` has further fields of their spec. */
-export async function openShop(lab: SetupContext, placement: object = {}): Promise<void> {
-  const annotations = { 'linkerd.io/inject': 'enabled', 'config.linkerd.io/proxy-cpu-request': CPU }
-  const objects = [
+/** Installs the shop, and waits until both of its Pods are ready. */
+export async function openShop(lab: SetupContext): Promise<void> {
+  const annotations = { 'linkerd.io/inject': 'enabled' }
+  await create(lab, [
     { apiVersion: 'v1', kind: 'Namespace', metadata: { name: NAMESPACE, annotations } },
     service('stock', { ports: [{ port: 80, targetPort: PORT }] }),
     service('web', {
       type: 'NodePort',
       ports: [{ port: 80, targetPort: PORT, nodePort: NODE_PORT }],
     }),
-    deployment('stock', [], placement),
-    deployment('web', [{ name: 'UPSTREAM', value: 'stock:80' }], placement),
-  ]
-  // With the failure policy Fail, the API server refuses a Service if the injector is slow to answer.
-  for (const object of objects) {
-    const created = () =>
-      create(lab, [object]).then(
-        () => true,
-        () => false,
-      )
-    await lab.until('the API server to accept the shop', created, START_MS)
-  }
+    deployment('stock', []),
+    deployment('web', [{ name: 'UPSTREAM', value: 'stock:80' }]),
+  ])
   const ready = '--output=jsonpath={.items[*].status.readyReplicas}'
   await lab.until(
     'the Pods of the shop',
@@ -58,13 +47,12 @@ function service(name: string, spec: object): object {
   }
 }
 
-function deployment(name: string, env: readonly object[], placement: object): object {
+function deployment(name: string, env: readonly object[]): object {
   const labels = { app: name }
   const container = {
     name,
     image: 'halab.dev/web:1',
     env,
-    resources: { requests: { cpu: CPU } },
     ports: [{ containerPort: PORT }],
     readinessProbe: {
       httpGet: { path: '/readyz', port: PORT },
@@ -82,11 +70,7 @@ function deployment(name: string, env: readonly object[], placement: object): ob
       selector: { matchLabels: labels },
       template: {
         metadata: { labels },
-        spec: {
-          ...placement,
-          terminationGracePeriodSeconds: 2 * DRAIN_SECONDS,
-          containers: [container],
-        },
+        spec: { terminationGracePeriodSeconds: 2 * DRAIN_SECONDS, containers: [container] },
       },
     },
   }
