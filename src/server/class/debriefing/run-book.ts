@@ -28,6 +28,8 @@ export interface RunBook {
   setOffer(run: DigestedRun): void
 }
 
+type Known = Pick<DigestedRun, 'person' | 'digest'>
+
 const OF_PEOPLE = 'FROM run_digests WHERE person IN (SELECT value FROM json_each(?))'
 /** A person may have been deleted while their archive was read. A team's lab may have got another owner. */
 const SAVE = `INSERT INTO run_digests (run, started_at, person, lab, is_offered, is_final, digest)
@@ -54,10 +56,10 @@ export function createRunBook(
   warn: (error: unknown) => void,
 ): RunBook {
   /**
-   * The newest digest of each open run. It is saved only if a task has changed, and is dropped from here with the lab's
+   * The newest digest of each open run. It is saved only if a task or the owner has changed, and is dropped from here with the lab's
    * entry in `labOwners`.
    */
-  const newest = new WeakMap<Lab, Digest>()
+  const newest = new WeakMap<Lab, Known>()
   /** What `catchUpIfDue` has read a moment ago, or is reading. */
   const recent = new Map<string, Promise<void>>()
   const reading = new Map<Lab, Promise<void>>()
@@ -65,23 +67,23 @@ export function createRunBook(
   const rows = <Row>(query: string, ...values: readonly (string | null)[]) =>
     store.with((database) => database.prepare(query).all(...values)) as Row[]
 
-  const saved = ({ name, startedAt }: Lab): Digest | undefined => {
-    const query = 'SELECT digest FROM run_digests WHERE run = ? AND started_at = ?'
-    const [row] = rows<{ digest: string }>(query, name, startedAt)
-    return row && (JSON.parse(row.digest) as Digest)
+  const saved = ({ name, startedAt }: Lab): Known | undefined => {
+    const query = 'SELECT person, digest FROM run_digests WHERE run = ? AND started_at = ?'
+    const [row] = rows<{ person: string; digest: string }>(query, name, startedAt)
+    return row && { person: row.person, digest: JSON.parse(row.digest) as Digest }
   }
   const read = async (owned: Lab, archive: StoredRun) => {
-    const before = newest.get(owned) ?? saved(owned)
+    const { person: savedFor, digest: before } = newest.get(owned) ?? saved(owned) ?? {}
     const digest = await digestOf(archive, before ?? NO_DIGEST)
     // The last counts may be written a moment after the end, so only the next reading is the last.
     const isFinal = before?.hasEnded === true && digest.hasEnded
-    if (isFinal || !isDeepStrictEqual(before?.tasks, digest.tasks)) {
-      const person = labOwners.of(owned)
+    const person = labOwners.of(owned)
+    if (isFinal || person !== savedFor || !isDeepStrictEqual(before?.tasks, digest.tasks)) {
       const run = { ...owned, person, lab: LAB.parse(archive.run.lab), isOffered: false, digest }
       store.change((database) => saveRun(database, run, isFinal ? 'final' : 'open'))
     }
     if (isFinal) newest.delete(owned)
-    else newest.set(owned, digest)
+    else newest.set(owned, { person, digest })
   }
   /** Two requests that need the same run share one reading. One damaged archive must not hide the others. */
   const readOnce = (owned: Lab, archive: StoredRun) => {
