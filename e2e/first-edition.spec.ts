@@ -7,6 +7,7 @@ import { join } from 'node:path'
 import type { Page } from '@playwright/test'
 import { readCourse } from '../src/course/check/course.ts'
 import { checkoutDir } from '../src/lib/paths.ts'
+import { isKindLab } from '../src/site/modules.ts'
 import { formerText } from '../src/site/questions/former-options.ts'
 import { partsOf } from '../src/wire/lesson-parts.ts'
 import type { ProgressFile } from '../src/wire/server-api.ts'
@@ -42,7 +43,7 @@ test.afterAll(() => upgraded.stop())
 async function expectAllCounted(page: Page) {
   const points = exported.labs.reduce((sum, { score }) => sum + score, 0)
   const pages = exported.lessons.flatMap(({ id }) => pagesOf(id))
-  const labs = new Set(course.flatMap(({ lab }) => lab ?? [])).size
+  const labs = new Set(course.flatMap(({ lab }) => (lab && !isKindLab(lab) ? lab : []))).size
   await expect(page.locator('[data-tally=labs]')).toHaveText(`26 of ${labs}`)
   await expect(page.locator('.progress .words')).toHaveText(`26 of ${labs} labs`)
   await expect(page.locator('.tallies dd strong')).toHaveText(
