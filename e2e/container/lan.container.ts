@@ -6,6 +6,7 @@ import { expect, type Page, test } from '@playwright/test'
 import { execa, type ResultPromise } from 'execa'
 import { checkoutDir } from '../../src/lib/paths.ts'
 import type { ClassState } from '../../src/wire/class-api.ts'
+import { startLab, type } from '../support/lab.ts'
 import { type Devices, startDevices } from '../support/lan.ts'
 import { printedLink } from './learner.ts'
 import { type Room, startRoom } from './room.ts'
@@ -112,4 +113,14 @@ test('compose.lan.yaml serves a room, and a new container has the same certifica
   await compose('down')
   expect(await expectServed(compose('up'))).toBe(fingerprint)
   expect(await statusOf(learner, '/api/runs')).toBe(200)
+})
+
+test('a learner in the room types in a lab, which has a user of its own', async () => {
+  const server = run([...HALAB, 'serve', '--container', '--pool', '0', '--lan', room.address])
+  const learner = await joinClass(HALAB, await expectServed(server))
+  await learner.goto(new URL('/start/why-high-availability/', learner.url()).href)
+  await startLab(learner)
+  expect(await type(learner, 'kubectl get nodes')).toMatch(/cp-1 +Ready/)
+  const users = await run(['docker', 'exec', NAME, 'ps', '-C', 'etcd', '-o', 'uid='])
+  expect(Number.parseInt(users.stdout)).toBeGreaterThanOrEqual(2000)
 })
