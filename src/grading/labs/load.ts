@@ -16,6 +16,8 @@ import type { LabSpec } from './lab-definition.ts'
 import { type SpecMistake, pathText } from './spec-mistake.ts'
 import type { LoadedLab, AuthorMistake, BrokenLab, Labs } from './loaded-lab.ts'
 
+export type { LabSpec }
+
 /** Defines what labs/<id>/lab.ts exports as `lab`. The definition is checked when it is loaded. */
 export function defineLab(spec: LabSpec): LabSpec {
   return spec
@@ -73,8 +75,6 @@ export function mistakeText({ file, line, column, path, message }: AuthorMistake
 /** A Pod runs the engine `namespaces`, so labs need not name `pods`. */
 export const runsOn = ({ engines }: LabSpec, engine: EngineName): boolean =>
   engines.includes(engine) || (engine === 'pods' && engines.includes('namespaces'))
-
-export type { LabSpec }
 
 /** Throws `bad-engine` if the lab does not run on this engine. The error contains the reason if the lab gives one. */
 export function requireEngine(spec: LabSpec, engine: EngineName): void {

@@ -45,7 +45,7 @@ export async function uploadKubeadmObjects(
   }
 }
 
-/** All kinds here have a regular plural, so the API server need not be asked for their paths. */
+/** The plural of each kind here ends in -s or -es, so the API server need not be asked for their paths. */
 function collectionOf({ apiVersion, kind, metadata: { namespace } }: KubeObject): string {
   const group = apiVersion === 'v1' ? '/api/v1' : `/apis/${apiVersion}`
   const plural = kind.toLowerCase() + (kind.endsWith('s') ? 'es' : 's')
