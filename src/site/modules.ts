@@ -17,7 +17,7 @@ export interface Module {
  * The labs whose only engine is kind. Many learners cannot run them, so classes and the count of labs treat their
  * lessons as lessons without a lab.
  */
-const KIND_LABS = ['mesh-issuer']
+const KIND_LABS = ['mesh-outages', 'mesh-issuer']
 export const isKindLab = (lab: string | undefined): boolean => KIND_LABS.includes(lab ?? '')
 
 /** The course's modules, in reading order. */
@@ -39,7 +39,7 @@ export const modules: readonly Module[] = [
     label: 'Linkerd',
     optional: 'if you run Linkerd',
     track: 'add-ons',
-    electives: ['mesh-issuer'],
+    electives: ['mesh-outages', 'mesh-issuer'],
   },
   {
     id: 'production',

@@ -144,6 +144,15 @@ test('a takeover of all leases of a program is reported once', () => {
   )
 })
 
+test('the only lease of a program is called by its name', () => {
+  const narrator = new Narrator()
+  const only = { namespace: 'linkerd', name: 'policy-controller-write' }
+  narrator.tell(at(1_000, { ...lease('destination-a'), ...only }))
+  expect(narrator.tell(at(31_000, { ...lease('destination-b'), ...only }))).toBe(
+    'destination-b now holds policy-controller-write',
+  )
+})
+
 test('a takeover is not blamed on a slow disk that began after a kill', () => {
   const narrator = new Narrator()
   narrator.tell(at(1_000, lease('cp-1_a')))

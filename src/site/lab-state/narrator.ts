@@ -125,8 +125,8 @@ export class Narrator {
     this.#groups.set(group, holder)
     if (line.deleted || before === undefined || told === holder) return null
     if (holder === '') return `${component} has released a lease`
-    const words = `${holder} takes leases of ${component}${after}`
-    return before === line.holder ? null : words
+    const act = component === line.name ? 'now holds' : 'takes leases of'
+    return before === line.holder ? null : `${holder} ${act} ${component}${after}`
   }
 
   /**

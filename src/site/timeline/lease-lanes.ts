@@ -154,7 +154,8 @@ export class LeaseLanes {
       return this.#lanes.row(`lease/${namespace}/${name}`, title, name, TITLES[name] ? 30 : 40)
     // A program that has one lease for each of its reconcilers gets a single lane for all of these leases.
     const program = leaseProgram(name)
-    return this.#lanes.row(`lease/${namespace}/${program}`, `${program} leases`, name, 41)
+    const lane = program === name ? name : `${program} leases`
+    return this.#lanes.row(`lease/${namespace}/${program}`, lane, name, 41)
   }
 
   /**
