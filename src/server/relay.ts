@@ -1,5 +1,6 @@
 /** Connects two WebSockets: frames pass through unchanged, and a slow side pauses the other. */
 import type { RawData, WebSocket } from 'ws'
+import { FRAME } from '../lab/terminal/codec.ts'
 import { TERMINAL_CLOSE } from '../wire/terminal.ts'
 import { SERVER_LIMITS } from './limits.ts'
 import { endSocket } from './sockets.ts'
@@ -10,7 +11,7 @@ export interface RelayOptions {
   readonly agent: WebSocket
   /** Replaces the text frames of the agent. Frames for which it returns null are dropped. */
   readonly translate?: (text: string) => string | null
-  /** Called when the page sends something, i.e. when its user types. */
+  /** Called when the page's user types. */
   readonly typed?: () => void
 }
 
@@ -19,8 +20,9 @@ export function relay({ page, agent, translate, typed }: RelayOptions): void {
   agent.on('open', () => page.resume())
   pipe(page, agent)
   pipe(agent, page, translate)
-  // Text frames are also sent without a user, e.g. when the window changes its size.
-  if (typed) page.on('message', (_frame, isBinary) => isBinary && typed())
+  // Other frames are also sent without a user: when the window changes its size, and to acknowledge output.
+  if (typed)
+    page.on('message', (frame: Buffer, isBinary) => isBinary && frame[0] === FRAME.input && typed())
   // The agent answers 404 if it does not have the terminal any more. If it does not answer, the lab is gone.
   agent.on('unexpected-response', (_request, response) => {
     const gone = response.statusCode === 404
@@ -32,16 +34,21 @@ export function relay({ page, agent, translate, typed }: RelayOptions): void {
 }
 
 function pipe(from: WebSocket, to: WebSocket, translate?: RelayOptions['translate']): void {
+  /** How many frames are waiting that found the buffer full. */
+  let waiting = 0
+  const sent = () => (waiting -= 1) === 0 && from.resume()
   from.on('message', (data: RawData, isBinary) => {
     const frame = translate && !isBinary ? translate(textOf(data)) : data
     if (frame === null) return
     // Only the last frames of a closing socket can arrive before `to` is open. They are dropped, because `send` would
     // throw.
     if (to.readyState === to.CONNECTING) return
-    to.send(frame as Buffer, { binary: isBinary }, () => {
-      if (from.isPaused && to.bufferedAmount < SERVER_LIMITS.relayBytes / 2) from.resume()
-    })
-    if (to.bufferedAmount > SERVER_LIMITS.relayBytes) from.pause()
+    // Most frames need no callback, which would cost an extra turn of the event loop.
+    if (to.bufferedAmount + (frame as Buffer).length <= SERVER_LIMITS.relayBytes)
+      return to.send(frame as Buffer, { binary: isBinary })
+    waiting += 1
+    from.pause()
+    to.send(frame as Buffer, { binary: isBinary }, sent)
   })
   from.on('close', (code, reason) => {
     if (to.readyState === to.CONNECTING) return to.terminate()

@@ -42,10 +42,11 @@ export const TERMINAL_LIMITS = {
 
   /**
    * A client sends an acknowledgement for every `ackEveryBytes` that its emulator has parsed, and `ackAfterMs` after
-   * the output has stopped.
+   * the output has stopped. That is longer than the time between two keys, so that an echo costs no further frame. Only a
+   * viewer that has fallen behind waits for it, before its snapshot.
    */
   ackEveryBytes: 32 * KIB,
-  ackAfterMs: 16,
+  ackAfterMs: 1_000,
 
   /** node-pty drops unread output 200 ms after the process ends, so a paused pty is checked more often than that. */
   pausedCheckMs: 100,

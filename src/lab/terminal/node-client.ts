@@ -80,7 +80,7 @@ export function connectTerminal(
         parsed = upTo
         if (parsed - acked >= TERMINAL_LIMITS.ackEveryBytes) return ack()
         clearTimeout(quiet)
-        quiet = setTimeout(ack, TERMINAL_LIMITS.ackAfterMs)
+        quiet = setTimeout(ack, TERMINAL_LIMITS.ackAfterMs).unref()
       })
       .catch(reject)
   }
