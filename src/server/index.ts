@@ -14,6 +14,7 @@ import { finishRestore } from './backup/finish.ts'
 import { responseHeaders } from './content-policy.ts'
 import type { ServerContext } from './context.ts'
 import { createDestinations } from './destinations/index.ts'
+import { createHeardRuns } from './following/heard-runs.ts'
 import { followLabs } from './following/index.ts'
 import { openLan, plainRule, type LanOptions } from './lan/index.ts'
 import { pagesOf } from './lessons.ts'
@@ -198,6 +199,7 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
   const known = reader(progressOf(OWNER.id), warn)
   const sessions = createSessions(store, cookie.name, (error) => warn(error, 'session not kept'))
   const labOwners = createLabOwners(store, runs, (error) => warn(error, 'owners of labs not read'))
+  const heard = createHeardRuns(runs)
   const classParts = createClassParts({
     store,
     course,
@@ -206,6 +208,7 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
     sessions,
     sockets,
     runs,
+    listHeard: () => heard.list(),
     freeBytes: freeMemoryBytes,
     labOwners,
     progressOf,
@@ -246,7 +249,16 @@ export async function startServer(options: ServerOptions = {}): Promise<RunningS
     maxClasses,
   })
   // After all listeners of the outbox exist, because they must hear of the first score.
-  const following = followLabs({ ...classParts, state, store, runs, labOwners, progressOf, warn })
+  const following = followLabs({
+    ...classParts,
+    state,
+    store,
+    runs,
+    heard,
+    labOwners,
+    progressOf,
+    warn,
+  })
   const homework = createHomework({
     ...classParts,
     root,

@@ -25,7 +25,8 @@ interface Feed {
   sent: string | null
 }
 
-export function createFeeds(stateFor: Readonly<Record<Feed['kind'], StateFor>>): Feeds {
+/** `look` is called for each look at the class, so the states of one look may share what they have in common. */
+export function createFeeds(look: () => Readonly<Record<Feed['kind'], StateFor>>): Feeds {
   const open = new Map<WebSocket, Feed>()
   let pushedAtMs = -Infinity
   const send = (page: WebSocket, feed: Feed, state: string | null) => {
@@ -35,6 +36,7 @@ export function createFeeds(stateFor: Readonly<Record<Feed['kind'], StateFor>>):
   }
   const pushAll = () => {
     pushedAtMs = performance.now()
+    const stateFor = look()
     /** Pages of the same person and class get the same state, which is computed once. */
     const states = new Map<string, string | null>()
     const read = ({ kind, visitor, classId }: Feed) => {
@@ -56,7 +58,7 @@ export function createFeeds(stateFor: Readonly<Record<Feed['kind'], StateFor>>):
     open.set(page, feed)
     page.on('close', () => open.delete(page))
     // Only this page: after a restart of the server, all pages of the class come back at the same time.
-    send(page, feed, stateFor[kind](visitor, classId))
+    send(page, feed, look()[kind](visitor, classId))
   }
   return {
     staff: add('staff'),

@@ -2,6 +2,7 @@
 import { diagnoseLimits, requireSeparateLabs } from '../../lab/engines/launch.ts'
 import { loadLabs } from '../../grading/labs/load.ts'
 import { coresHere } from '../../lib/resources.ts'
+import type { RunSummary } from '../../wire/lab.ts'
 import { passedLabs } from '../../wire/score.ts'
 import type { LabOwners } from '../people/lab-owners.ts'
 import type { CourseLesson } from '../pool/course.ts'
@@ -27,7 +28,7 @@ import { createJoining } from './joining.ts'
 import { createClassLabs } from './labs/index.ts'
 import { createOwnMachines } from './own-machines.ts'
 import type { ClassParts } from './parts.ts'
-import { classState, seatState, type ClassSources } from './state.ts'
+import { classStates, seatState, type ClassSources } from './state.ts'
 import { createTeams } from './teams/index.ts'
 import { seatTeam } from './teams/seat-team.ts'
 import { createSharing } from './teams/sharing.ts'
@@ -42,6 +43,7 @@ interface ClassOptions {
   readonly sessions: Sessions
   readonly sockets: Sockets
   readonly runs: Runs
+  readonly listHeard: () => Promise<RunSummary[]>
   readonly freeBytes: () => Promise<number>
   readonly labOwners: LabOwners
   readonly progressOf: (person: string) => ProgressBook
@@ -97,17 +99,23 @@ export function createClassParts(options: ClassOptions): ClassParts {
     runsOf: (person) => sharing.labsOf(person).map(({ name }) => name),
     now: Date.now,
   }
-  const feeds = createFeeds({
-    staff: ({ person }, classId) => {
-      const [record, another] = classesFor(classes, person, classId)
-      return record && !another ? JSON.stringify(classState(classSources, record, person)) : null
-    },
-    seat: ({ person }) => {
-      if (options.ownSeat) return options.ownSeat.state && JSON.stringify(options.ownSeat.state)
-      const member = classes.member(person.id)
-      const record = member && classes.find(member.classId)
-      return member && record ? JSON.stringify(seatState(classSources, record, member)) : null
-    },
+  const feeds = createFeeds(() => {
+    const views = new Map<string, ReturnType<typeof classStates>>()
+    return {
+      staff: ({ person }, classId) => {
+        const [record, another] = classesFor(classes, person, classId)
+        if (!record || another) return null
+        const viewOf = views.get(record.id) ?? classStates(classSources, record)
+        views.set(record.id, viewOf)
+        return JSON.stringify(viewOf(person))
+      },
+      seat: ({ person }) => {
+        if (options.ownSeat) return options.ownSeat.state && JSON.stringify(options.ownSeat.state)
+        const member = classes.member(person.id)
+        const record = member && classes.find(member.classId)
+        return member && record ? JSON.stringify(seatState(classSources, record, member)) : null
+      },
+    }
   })
   return {
     classes,

@@ -59,8 +59,18 @@ export interface ClassSources extends LabTexts {
   readonly now: () => number
 }
 
-export function classState(sources: ClassSources, record: ClassRecord, viewer: Person): ClassState {
-  const { book, joinPage, labsOf } = sources
+export const classState = (
+  sources: ClassSources,
+  record: ClassRecord,
+  viewer: Person,
+): ClassState => classStates(sources, record)(viewer)
+
+/** Computes once what all staff see alike. Returns a function that gives each of them their own view. */
+export function classStates(
+  sources: ClassSources,
+  record: ClassRecord,
+): (viewer: Person) => ClassState {
+  const { book, consents, joinPage, labsOf } = sources
   const members = book.members(record.id)
   const learners = members.filter(({ role }) => role === 'learner')
   // Many tiles are on the same task, and collecting its times means looking at every learner.
@@ -71,12 +81,15 @@ export function classState(sources: ClassSources, record: ClassRecord, viewer: P
     times.set(key, times.get(key) ?? sources.activity.timesMs(lab, task, (id) => ids.has(id)))
     return times.get(key)!
   }
-  const sight = { record, viewer, timesMs, progressOf: sources.progressIn(record.id) }
-  const seats = learners.map((member) => tileOf(sources, sight, member)).sort(byNeed)
+  const sight = { record, timesMs, progressOf: sources.progressIn(record.id) }
+  const tiles = learners
+    .map((member) => ({ tile: tileOf(sources, sight, member), watchers: consents.of(member.id) }))
+    .sort((a, b) => byNeed(a.tile, b.tile))
+  const seats = tiles.map(({ tile }) => tile)
   const { id, title, openedAt, endsAt, closedAt, forgetAt, seatLimit, isLocked } = record
   const { lesson, lessons, message } = record
   const lessonLab = sources.course.find((each) => each.id === lesson)?.lab
-  return {
+  const common: ClassState = {
     id,
     title,
     openedAt,
@@ -107,6 +120,10 @@ export function classState(sources: ClassSources, record: ClassRecord, viewer: P
     lastDeadline: sources.calendar.lastDeadline(id),
     ...(lessonLab && sources.calendar.isExamLab(id, lessonLab) && { isExamLesson: true }),
   }
+  return (viewer) => ({
+    ...common,
+    seats: tiles.map(({ tile, watchers }) => tileFor(viewer, tile, watchers)),
+  })
 }
 
 export function seatState(sources: ClassSources, record: ClassRecord, member: Member): SeatState {
@@ -114,10 +131,8 @@ export function seatState(sources: ClassSources, record: ClassRecord, member: Me
   const { title, lesson, message } = record
   const endsAt = endOf(record, member)
   const day = dayOfMember(record, member, now())
-  const waiting = book
-    .members(record.id)
-    .flatMap(({ flag }) => (flag ? [flag.at] : []))
-    .sort()
+  const placeOf = (at: string) =>
+    book.members(record.id).filter(({ flag }) => flag && flag.at < at).length + 1
   return {
     title,
     lesson,
@@ -131,7 +146,7 @@ export function seatState(sources: ClassSources, record: ClassRecord, member: Me
     message: isOver(message?.until ?? null, now()) ? null : message,
     timer: timerOf(record, now()),
     flag: flagOf(book, member),
-    place: member.flag ? waiting.indexOf(member.flag.at) + 1 : null,
+    place: member.flag ? placeOf(member.flag.at) : null,
     watchers: consents.of(member.id),
     assignments: sources.homework.count(record.id),
     team: sources.teamOf(member.id),
@@ -141,15 +156,14 @@ export function seatState(sources: ClassSources, record: ClassRecord, member: Me
 /** What all tiles of a class view have in common. */
 interface Sight {
   readonly record: ClassRecord
-  readonly viewer: Person
   readonly progressOf: FindProgress
   /** How long the learners of the class took for a task. */
   readonly timesMs: (lab: string, task: string) => readonly number[]
 }
 
 function tileOf(
-  { book, activity, consents, course, socketsOf, outlineOf, now }: ClassSources,
-  { record, viewer, progressOf, timesMs }: Sight,
+  { book, activity, course, socketsOf, outlineOf, now }: ClassSources,
+  { record, progressOf, timesMs }: Sight,
   member: Member,
 ): SeatTile {
   const doing = activity.of(member.id)
@@ -173,7 +187,7 @@ function tileOf(
   // After the class, nobody is working or waiting for help, except for a learner who was given more time.
   const hasTime = record.closedAt === null || !isOver(endOf(record, member), now())
   const flag = hasTime ? flagOf(book, member) : null
-  const { rosterName = member.name } = viewer.role === 'helper' ? {} : progress
+  const { rosterName = member.name } = progress
   const activeAtMs = doing.activeAtMs ?? (report?.activeAt ? Date.parse(report.activeAt) : null)
   const standing = standingOf({
     hasFlag: flag !== null,
@@ -191,7 +205,6 @@ function tileOf(
           }
         : null,
   })
-  const consent = consents.of(member.id).find(({ id }) => id === viewer.id)
   return {
     seat: member.seat ?? 0,
     name: member.name,
@@ -205,12 +218,21 @@ function tileOf(
     run: report ? reportedRun(member) : (doing.run?.name ?? null),
     progressAt: new Date(progressAtMs).toISOString(),
     flag,
-    watching: consent?.state ?? null,
+    watching: null,
     selfReported: member.report !== null,
     team: member.team,
     endsAt: member.endsAt,
     trouble: doing.run?.error?.message ?? doing.run?.unwritten?.message ?? null,
   }
+}
+
+/** Adds whether the viewer may watch the seat. Helpers do not see the roster's names. */
+function tileFor(viewer: Person, tile: SeatTile, watchers: SeatState['watchers']): SeatTile {
+  const consent = watchers.find(({ id }) => id === viewer.id)
+  const seen = consent ? { ...tile, watching: consent.state } : tile
+  if (viewer.role !== 'helper' || tile.rosterName === undefined) return seen
+  const { rosterName: _hidden, ...rest } = seen
+  return rest
 }
 
 function tasksOf(from: Pick<Results, 'tasks'> | SeatReport | null): readonly SeatTask[] {

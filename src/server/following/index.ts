@@ -13,6 +13,7 @@ import { isKept } from '../pool/plan.ts'
 import type { Runs } from '../runs.ts'
 import type { Store } from '../store/database.ts'
 import type { ProgressBook } from '../store/progress.ts'
+import type { HeardRuns } from './heard-runs.ts'
 import { listenToLab } from './lab-socket.ts'
 import { FOLLOW_LIMITS } from './limits.ts'
 import { openSavedScores } from './saved-scores.ts'
@@ -30,6 +31,7 @@ interface Sources {
   readonly state: string
   readonly store: Pick<Store, 'unwritten'>
   readonly runs: Runs
+  readonly heard: HeardRuns
   readonly labOwners: LabOwners
   readonly sharing: Sharing
   readonly activity: Activity
@@ -46,7 +48,7 @@ interface Followed {
 }
 
 export function followLabs(sources: Sources): Following {
-  const { store, runs, labOwners, sharing, activity, progressOf, warn } = sources
+  const { store, runs, heard, labOwners, sharing, activity, progressOf, warn } = sources
   const saved = openSavedScores(join(sources.state, 'saved-scores.json'))
   const followed = new Map<string, Followed>()
   /** One entry for each open page. */
@@ -81,11 +83,14 @@ export function followLabs(sources: Sources): Following {
     if (score && score.score !== lab.score && save(lab.run, score)) lab.score = score.score
   }
 
+  function hasPage(person: string, lab: string): boolean {
+    const own = [...pages].filter((page) => page.person === person)
+    return (own.length > 0 ? own : [...pages]).some(({ name }) => name === lab)
+  }
+
   function show({ run, results }: Followed): void {
     for (const person of sharing.peopleOf(run)) {
-      const own = [...pages].filter((page) => page.person === person)
-      const hasPage = (own.length > 0 ? own : [...pages]).some(({ name }) => name === run.name)
-      if (!hasPage && current.get(person) !== run.name) continue
+      if (current.get(person) !== run.name && !hasPage(person, run.name)) continue
       current.set(person, run.name)
       activity.run(person, run.state === 'ended' ? null : run)
       if (results) activity.results(person, results)
@@ -105,6 +110,8 @@ export function followLabs(sources: Sources): Following {
           isSameLab = event.run.startedAt === startedAt
           if (!isSameLab) return socket[Symbol.dispose]()
           lab.run = { ...event.run, name, lab: listed.lab }
+          if (lab.run.state === 'ended') heard.lose(name)
+          else heard.hear(lab.run)
         } else if (event.type === 'results' && isSameLab) {
           lab.results = event.results
           saveNew(lab)
@@ -113,6 +120,7 @@ export function followLabs(sources: Sources): Following {
       },
       onClose() {
         followed.delete(name)
+        heard.lose(name)
         missed?.add(name)
         for (const person of isClosed ? [] : sharing.peopleOf(listed))
           if (current.get(person) === name) activity.run(person, null)

@@ -79,6 +79,8 @@ export interface ClassLabsOptions {
   /** Whether an exam of this class is open. Default: never. */
   readonly hasExam?: (classId: string) => boolean
   readonly runs: Runs
+  /** Lists the labs for the regular look, from what they have told the server. Default: each is asked. */
+  readonly listHeard?: () => Promise<RunSummary[]>
   readonly store: Store
   readonly course: readonly CourseLesson[]
   readonly cores: number
@@ -148,7 +150,7 @@ export function createClassLabs(options: ClassLabsOptions): ClassLabs {
       isWatching = false
       return
     }
-    const running = await runs.list()
+    const running = await (options.listHeard?.() ?? runs.list())
     supply.see(running)
     labs.see(running)
     await cpu.see(running)
