@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { initialMap, reduceMap } from '../evidence/map/lab-map.ts'
 import { createEvidenceLog, stamp } from './evidence-log.fixture.ts'
 import { actingAt, holderAt, leaderlessPeriods } from './leadership.ts'
 
@@ -46,6 +47,17 @@ describe('leases', () => {
       'cp-1_a',
       'cp-2_b',
     ])
+  })
+
+  it('keep a first claim that was made before the new, empty Lease was seen', () => {
+    const log = createEvidenceLog()
+    const unclaimed = { holder: '', acquired: null, renewed: null, duration: 0, transitions: 0 }
+    const lease = { namespace: 'kube-system', name: SCHEDULER, uid: 'uid-1', seenFrom: 'cp-1' }
+    log.write(3050, { kind: 'lease', ...lease, ...unclaimed })
+    log.lease(3000, SCHEDULER, 'cp-1_a', { seenMs: 3080 })
+    log.ready(8000)
+    expect(holderAt(log.history, SCHEDULER, 9000)?.identity).toBe('cp-1_a')
+    expect(log.lines.reduce(reduceMap, initialMap([])).leases).toMatchObject([{ holder: 'cp-1_a' }])
   })
 
   it('distinguish a release, a takeover and a deletion', () => {

@@ -22,7 +22,8 @@ export function reduceLease(
   if (line.kind === 'lease' && line.deleted) return known ? { ...state, leases: others } : state
   const lease = leaseOf(line)
   // This line is out of date: it comes from an API server that lags behind, and may contain the previous holder.
-  if (known && lease.renewedMs < known.renewedMs) return state
+  // A Lease that nobody has claimed yet has no duration, and no time of its own to compare with.
+  if (known && known.durationSeconds > 0 && lease.renewedMs < known.renewedMs) return state
   const next = known ? patch(known, lease) : lease
   if (next === known || (known && isNoNews(state, known, next))) return state
   const leases = [...others, next].sort((a, b) => a.name.localeCompare(b.name))

@@ -85,6 +85,8 @@ function isStale(lease: LeaseTrack, line: LeaseLine): boolean {
 }
 
 function observe(lease: LeaseTrack, line: LeaseLine): void {
+  // A new Lease that nobody has claimed has no time of its own. Its first claim may be older than the line that shows it.
+  if (line.holder === '' && line.renewed === null && lease.holdings.length === 0) return
   const renewed = stampMs(line.renewed, line) ?? line.ms
   lease.newest = Math.max(lease.newest, renewed)
   const open = openOf(lease)
