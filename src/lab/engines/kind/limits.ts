@@ -1,5 +1,7 @@
 /** Limits of the engine that can be tuned. */
 export const LIMITS = {
+  /** Time from a terminal's first output until `docker exec` is asked a second time to pass on the size. */
+  sizeAgainMs: 500,
   /** Time for the download of Linkerd's CLI. After it, the lab starts without the CLI. */
   linkerdCliMs: 120_000,
   /** Time to download an image of 1 GB over a slow connection. */

@@ -34,6 +34,7 @@ import { LIMITS } from './limits.ts'
 import type { Machine, NodeContext } from './machine.ts'
 import { enter } from './machine.ts'
 import { createNetworkViews } from './network-views.ts'
+import { repeatSize } from './repeat-size.ts'
 
 type Visit = Pick<ExecOptions, 'env' | 'inNamespacesOf'>
 
@@ -249,7 +250,7 @@ export class KindNode implements Node {
       env: { ...visit.env, TERM: 'xterm-256color', COLORTERM: 'truecolor' },
     })
     const shell = command === undefined ? ['bash', '-l'] : ['bash', '-c', command]
-    const { pty } = openLocalPty({
+    const local = openLocalPty({
       argv: [engineCommand(), ...args, ...shell],
       env: process.env,
       size,
@@ -260,6 +261,7 @@ export class KindNode implements Node {
         process.kill(pid, 'SIGHUP')
       },
     })
+    const pty = repeatSize(local.pty, () => process.kill(local.pid, 'SIGWINCH'))
     return { ...pty, foreground: async () => this.#machine?.nodeProxy.foreground(mark) }
   }
 
