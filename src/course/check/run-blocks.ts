@@ -71,7 +71,9 @@ async function runBlock(
 ): Promise<Came> {
   const limitMs = outcome.timeoutSeconds === null ? BLOCK_LIMIT_MS : outcome.timeoutSeconds * 1000
   const deadline = performance.now() + limitMs
-  const enough = (output: string) => outcome.until?.test(output) ?? false
+  const enough = (printed: string) => outcome.until?.test(printed) ?? false
+  /** The time limit may end an attempt before it has printed anything. */
+  let output = ''
   for (;;) {
     let typed: Typed
     try {
@@ -89,7 +91,8 @@ async function runBlock(
     }
     const problem = problemWith(outcome, typed, limitMs)
     const again = problem !== null && outcome.until !== null && typed.end === 'prompt'
-    if (!again || performance.now() > deadline) return { problem, output: typed.output }
+    output = typed.end === 'timeout' ? typed.output || output : typed.output
+    if (!again || performance.now() > deadline) return { problem, output }
     await setTimeout(AGAIN_AFTER_MS, undefined, { signal })
   }
 }
