@@ -174,7 +174,8 @@ sub name_of {
   open(my $file, '<', "/proc/$pid/cmdline") or return undef;
   local $/; my $line = <$file> // '';
   my ($first) = split /\0/, $line;
-  return '' unless defined $first;
+  # Linkerd's proxy is started without any argument. A process that is about to end has no file either.
+  $first = readlink("/proc/$pid/exe") // '' unless length $first;
   return $first =~ s{^.*/}{}r;
 }
 sub parent_of { my $pid = shift; open(my $file, '<', "/proc/$pid/stat") or return 0; return (<$file> // '') =~ /^.*\) \S (\d+)/s ? $1 : 0 }

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtemp, readFile, rm, stat, symlink, writeFile } from 'node:fs/promises'
+import { copyFile, mkdtemp, readFile, rm, stat, symlink, writeFile } from 'node:fs/promises'
 import { connect, createServer, type AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -124,6 +124,17 @@ test('a component is recognised even if runc takes seconds to start it', async (
     nodeProxy.watch(({ event, pid }) => event === 'start' && pid === child.pid && resolve())
   })
   child.kill('SIGKILL')
+})
+
+test('a program that was started without a name has the name of its file', async () => {
+  const file = join(folder, 'kube-test-bare')
+  await copyFile('/bin/bash', file)
+  const child = spawn('bash', ['-c', `exec -a '' ${file} -c read`])
+  onTestFinished(() => void child.kill('SIGKILL'))
+  const seen = await new Promise<SeenProcess>((resolve) => {
+    nodeProxy.watch((each) => each.pid === child.pid && resolve(each))
+  })
+  expect(seen).toMatchObject({ event: 'start', name: 'kube-test-bare' })
 })
 
 test('only processes with the given mark are killed, whatever their parent is', async () => {
