@@ -121,6 +121,8 @@ export interface SeatState extends ClassTime {
   /** How many assignments the class has. Absent if it has none. */
   readonly assignments?: number
   readonly team?: SeatTeam | undefined
+  /** Set if the instructor lets learners use the playground. */
+  readonly hasPlayground?: true
 }
 
 export interface ClassMessage {
@@ -239,6 +241,8 @@ export interface ClassState extends ClassTime {
   readonly seatLimit: number
   /** If set, only people who have joined before can come in. */
   readonly isLocked: boolean
+  /** Set if learners may use the playground. */
+  readonly hasPlayground?: true
   readonly lesson: string | null
   /** The lessons of the class; empty if it is the whole course. */
   readonly lessons: readonly string[]
@@ -308,6 +312,7 @@ export interface ClassChange extends DaysChange {
   readonly endsAt?: string | null
   readonly seats?: number
   readonly isLocked?: boolean
+  readonly hasPlayground?: boolean
   readonly lesson?: string | null
   readonly lessons?: readonly string[]
   /** Only a course of a learning platform can have none. */

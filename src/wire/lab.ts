@@ -13,6 +13,8 @@ export interface EngineListing {
   readonly name: EngineName
   readonly missing: readonly ErrorBody[]
 }
+/** The id of the lab without tasks, whose cluster the learner chooses. See `playground/`. */
+export const PLAYGROUND = 'playground'
 export type NodeRole = 'control-plane' | 'worker' | 'etcd' | 'load-balancer' | 'workstation'
 export type NodeName = string
 
@@ -57,6 +59,8 @@ export interface LabSummary {
   /** Says for each engine on which the lab does not run why it does not, in a sentence. */
   readonly notOn?: Readonly<Partial<Record<EngineName, string>>>
   readonly tasks: readonly TaskSummary[]
+  /** The choice that builds this lab's cluster in the playground, as a query. */
+  readonly choice?: string
 }
 
 export interface NodeSummary {
@@ -74,6 +78,8 @@ export interface RunSummary {
   readonly lab: string
   readonly engine: EngineName
   readonly seed: number
+  /** Set for the playground: its choice, as `choiceQuery` writes it. The default choice is the empty text. */
+  readonly choice?: string
   readonly state: LabState
   readonly startedAt: string
   /** When the lab became usable and ready, in ms since `up` began. Each is null before that. */

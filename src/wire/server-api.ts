@@ -77,6 +77,8 @@ export interface StartRequest {
   readonly lab: string
   readonly engine?: EngineName
   readonly seed?: number
+  /** Only for the playground: its choice, as a query. See `playground/`. */
+  readonly choice?: string
 }
 
 /** A run whose evidence is stored, whether or not the run has ended. */
