@@ -102,7 +102,10 @@ export function createGradingSession(options: GradingSessionOptions): GradingSes
     if (state) return state
     const ids = spec.tasks.map(({ id }) => id)
     throw new HalabError('unknown-task', `The lab ${spec.id} has no task ${task}.`, {
-      hint: `Its tasks are ${ids.join(', ')}.${didYouMean(task, ids)}`,
+      hint:
+        ids.length > 0
+          ? `Its tasks are ${ids.join(', ')}.${didYouMean(task, ids)}`
+          : 'It has no tasks.',
     })
   }
 

@@ -121,7 +121,7 @@ export interface SeatState extends ClassTime {
   /** How many assignments the class has. Absent if it has none. */
   readonly assignments?: number
   readonly team?: SeatTeam | undefined
-  /** Set if the instructor lets learners use the playground. */
+  /** Set if the instructor lets learners use the playground, and no exam is open. */
   readonly hasPlayground?: true
 }
 
@@ -412,6 +412,7 @@ export interface ClassFile {
     readonly seatLimit: number
     readonly lesson: string | null
     readonly lessons: readonly string[]
+    readonly hasPlayground?: true
   } & DaysChange
   readonly people: readonly ClassFilePerson[]
   readonly roster: readonly RosterPerson[]

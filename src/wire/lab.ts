@@ -19,9 +19,11 @@ export type NodeRole = 'control-plane' | 'worker' | 'etcd' | 'load-balancer' | '
 export type NodeName = string
 
 export interface Topology {
-  readonly controlPlanes: 1 | 2 | 3 | 5
+  readonly controlPlanes: 1 | 2 | 3 | 4 | 5
   readonly workers: number
   readonly etcd: 'stacked' | 'external'
+  /** The hosts of external etcd. Only the playground sets this. Default: 3. */
+  readonly members?: number
   readonly balancers: 1 | 2
 }
 

@@ -5,7 +5,7 @@ import type { FileHandle } from 'node:fs/promises'
 import { join } from 'node:path'
 import { Readable } from 'node:stream'
 import { HalabError, isHalabError } from '../../lib/errors.ts'
-import { loadLab } from '../../grading/labs/load.ts'
+import { loadToRun } from '../../grading/labs/load.ts'
 import { stateDir } from '../../lib/paths.ts'
 import type { AgentClient } from '../../wire/agent-client.ts'
 import type { Evidence } from '../../wire/evidence.ts'
@@ -155,7 +155,7 @@ async function labOf(
   lab: string,
 ): Promise<Pick<RecordingHead, 'title' | 'module' | 'tasks'>> {
   try {
-    const { spec } = await loadLab(root, lab)
+    const { spec } = await loadToRun(root, { lab })
     const tasks = spec.tasks.map(({ id, title, kind }) => ({ id, title, kind }))
     return { title: spec.title, module: spec.module, tasks }
   } catch (error) {

@@ -7,14 +7,15 @@ import { manualPage } from '../../lib/manual.ts'
 import { HalabError } from '../../lib/errors.ts'
 import { didYouMean } from '../../lib/nearest.ts'
 import { checkoutDir } from '../../lib/paths.ts'
-import { type EngineName, type LabSummary, needsKind } from '../../wire/lab.ts'
+import { type EngineName, type LabSummary, needsKind, PLAYGROUND } from '../../wire/lab.ts'
+import type { StartRequest } from '../../wire/server-api.ts'
 import type { Grader } from '../grader.ts'
 import { foldersOf, labIdsIn } from './extension.ts'
 import { mistakesInGrader } from './grader-mistakes.ts'
 import { offerKitTo } from './kit-import.ts'
 import type { LabSpec } from './lab-definition.ts'
 import { type SpecMistake, pathText } from './spec-mistake.ts'
-import type { LoadedLab, AuthorMistake, BrokenLab, Labs } from './loaded-lab.ts'
+import type { LoadedLab, AuthorMistake, BrokenLab, Labs, LabToRun } from './loaded-lab.ts'
 
 export type { LabSpec }
 
@@ -41,7 +42,11 @@ export async function loadLabs(root: string): Promise<Labs> {
 export async function loadLab(root: string, id: string): Promise<LoadedLab> {
   // The id becomes part of a path, so only well-formed ones are accepted.
   const wellFormed = /^[a-z0-9][a-z0-9-]*$/.test(id)
-  const folder = (await foldersOf(root)).find((each) => existsSync(join(each, 'labs', id)))
+  const folder = await folderWith(root, id)
+  if (id === PLAYGROUND && folder === undefined)
+    throw new HalabError('unknown-lab', 'The playground has no tasks, so it cannot be used here.', {
+      hint: '`halab labs` lists the labs with tasks. `halab up playground` starts the playground.',
+    })
   if (!wellFormed || folder === undefined) {
     const { labs } = await loadLabs(root)
     const ids = labs.map(({ spec }) => spec.id)
@@ -53,6 +58,26 @@ export async function loadLab(root: string, id: string): Promise<LoadedLab> {
   if ('spec' in lab) return lab
   throw labError(lab)
 }
+
+/**
+ * Like `loadLab`, but also makes the playground from its choice, unless the course has a lab with that id. Also throws
+ * `bad-choice`.
+ */
+export async function loadToRun(
+  root: string,
+  { lab, choice, engine }: Omit<StartRequest, 'seed'>,
+): Promise<LabToRun> {
+  if (lab === PLAYGROUND && (await folderWith(root, lab)) === undefined)
+    return (await import('./playground/index.ts')).playgroundOf(choice ?? '', engine)
+  const loaded = await loadLab(root, lab)
+  if (choice === undefined) return loaded
+  throw new HalabError('bad-choice', `The cluster of the lab ${lab} cannot be chosen.`, {
+    hint: 'Start the lab without a choice, or start the playground.',
+  })
+}
+
+const folderWith = async (root: string, id: string): Promise<string | undefined> =>
+  (await foldersOf(root)).find((each) => existsSync(join(each, 'labs', id)))
 
 /** The folder of the course that has the lab's files. */
 export const courseOf = ({ folder }: LoadedLab): string => dirname(dirname(folder))

@@ -8,6 +8,14 @@ export interface LoadedLab {
   readonly folder: string
 }
 
+/** A lab of the course, or the playground. */
+export interface LabToRun extends Omit<LoadedLab, 'folder'> {
+  /** The playground has none. */
+  readonly folder?: string
+  /** Set for the playground: its choice, as `choiceQuery` writes it. */
+  readonly choice?: string
+}
+
 /** A mistake that an author has to correct, and its place. */
 export interface AuthorMistake {
   /** Path of the file, relative to the checkout. */

@@ -71,6 +71,7 @@ async function prepare({ prepares = [], programs = [] }: RunFile): Promise<void>
         import('./storage/provisioner.ts'),
         import('../engines/namespaces/degrade/index.ts'),
         import('../kubelet/cri/index.ts'),
+        import('../../grading/labs/playground/index.ts'),
         import('../terminal/index.ts'),
         loadLabs(paths.app),
       ])

@@ -3,7 +3,8 @@ import { layout } from '../blueprint/layout.ts'
 import { COURSE_COPY } from '../engines/course-copy.ts'
 import { paths } from '../engines/namespaces/paths.ts'
 import type { RunFile } from '../engines/runs.ts'
-import { type RunContext, createGradingSession, loadLab } from '../../grading/index.ts'
+import { type RunContext, createGradingSession } from '../../grading/index.ts'
+import { loadToRun } from '../../grading/labs/load.ts'
 import { booterOf } from './boot/by-engine.ts'
 import type { FilesMaker } from './boot/cluster-files.ts'
 import { labClock } from './clock.ts'
@@ -19,7 +20,7 @@ import { RunningLab } from './running-lab.ts'
 export async function openLab(run: RunFile & { lab: string }, files: FilesMaker): Promise<Lab> {
   const clock = labClock(BigInt(run.beganNs))
   const course = run.course === undefined ? paths.app : `${paths.run}/${COURSE_COPY}`
-  const { spec, grader } = await loadLab(course, run.lab)
+  const { spec, grader } = await loadToRun(course, run)
   // Keep a copy of the golden snapshot for resets, because the cache may be emptied while the lab is running.
   await booterOf(run.engine).keep(run.goldenKey)
   const earlier = run.earlier && (await readEarlierPod(paths.archive, spec.tasks))

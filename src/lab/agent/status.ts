@@ -68,6 +68,7 @@ export function createStatus(parts: StatusParts): Status {
     lab: run.lab,
     engine: run.engine,
     seed: run.seed,
+    ...(run.choice !== undefined && { choice: run.choice }),
     state,
     startedAt: run.startedAt,
     ms,

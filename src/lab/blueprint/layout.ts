@@ -3,16 +3,17 @@ import { ENDPOINT, FIRST_BYTE, NETWORK } from './facts.ts'
 
 /** Returns all nodes of a lab with their roles and addresses, in the order in which the lab lists them. */
 export function layout(topology: Topology): NodeSummary[] {
+  const { members = EXTERNAL_ETCD_MEMBERS } = topology
   return [
     { name: 'workstation', role: 'workstation', address: `${NETWORK}.${FIRST_BYTE.workstation}` },
     ...numbered('lb', 'load-balancer', topology.balancers),
     ...numbered('cp', 'control-plane', topology.controlPlanes),
     ...numbered('w', 'worker', topology.workers),
-    ...numbered('etcd', 'etcd', topology.etcd === 'external' ? EXTERNAL_ETCD_MEMBERS : 0),
+    ...numbered('etcd', 'etcd', topology.etcd === 'external' ? members : 0),
   ]
 }
 
-/** Number of etcd hosts if etcd is external. It does not depend on the number of control planes. */
+/** Usual number of etcd hosts if etcd is external. It does not depend on the number of control planes. */
 const EXTERNAL_ETCD_MEMBERS = 3
 
 function numbered(prefix: string, role: NodeRole, count: number): NodeSummary[] {

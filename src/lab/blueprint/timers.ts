@@ -1,9 +1,7 @@
 import { HalabError } from '../../lib/errors.ts'
 import type { LabTimers } from '../../wire/lab.ts'
+import { RETRY_JITTER } from '../../wire/playground/limits.ts'
 import { DEFAULT_TIMERS } from './facts.ts'
-
-/** Factor from client-go: the time between two retries is up to this many times as long as the retry period. */
-const RETRY_JITTER = 1.2
 
 export interface TimerMistake {
   readonly message: string

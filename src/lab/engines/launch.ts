@@ -22,6 +22,8 @@ import { startAgent } from './start-agent.ts'
 
 export interface LaunchRequest {
   readonly lab: string
+  /** Set for the playground: a possible choice, as `choiceQuery` writes it. */
+  readonly choice?: string
   /** Absolute path of the lab's course. If absent, the lab is one of halab's own course. */
   readonly course?: string
   /** Programs that this lab needs in addition to those of every lab; missing ones are installed now. */
@@ -61,7 +63,7 @@ export async function launchRun(
   const idleMinutes = idleMinutesFrom(process.env['HALAB_IDLE_MINUTES'])
   const gogc = gogcFrom(process.env['HALAB_GOGC'])
   const proxyMode = forcedProxyMode()
-  await requireRoom(engine)
+  await requireRoom(engine, request.choice)
   if (engine !== 'pods') await resolveSets(setsToInstall(request.programs, engine), { signal })
   if (engine === 'kind') await ensureKind(signal)
   // Prepare the golden snapshot and the compile cache only for this engine. A kind cluster uses neither of them, and
@@ -74,6 +76,7 @@ export async function launchRun(
   const run: RunFile = {
     name,
     lab: request.lab,
+    ...(request.choice !== undefined && { choice: request.choice }),
     ...(isOwn && { course }),
     engine,
     seed: request.seed ?? Math.floor(Math.random() * 2 ** 31),

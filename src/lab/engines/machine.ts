@@ -5,6 +5,12 @@ import { HalabError } from '../../lib/errors.ts'
 import { stateDir } from '../../lib/paths.ts'
 import { memoryHere, moreMemoryHint } from '../../lib/resources.ts'
 import type { EngineListing, EngineName } from '../../wire/lab.ts'
+import {
+  type Choice,
+  DEFAULT_CHOICE,
+  memoryBytesOf,
+  readChoice,
+} from '../../wire/playground/index.ts'
 import { engineInfo } from './kind/engine-info.ts'
 import { LIMITS as KIND_LIMITS } from './kind/limits.ts'
 import { support as kindSupport } from './kind/support.ts'
@@ -20,20 +26,25 @@ const MIN_MEMORY_BYTES = 900 << 20
 const MIN_DISK_BYTES = 100 << 20
 
 interface Needs {
-  /** Throws `no-memory`. */
-  memory(): Promise<void>
+  /** Throws `no-memory`. `choice` is that of a playground. */
+  memory(choice?: Choice): Promise<void>
   support(): Promise<Support>
 }
 const NEEDS: Readonly<Partial<Record<EngineName, Needs>>> = {
   namespaces: {
-    memory: async () => requireMemory(await freeMemoryBytes(), MIN_MEMORY_BYTES),
+    memory: async (choice) =>
+      requireMemory(await freeMemoryBytes(), choice ? memoryBytesOf(choice) : MIN_MEMORY_BYTES),
     support,
   },
   kind: {
-    memory: async () => requireMemory(await memoryForContainers(), KIND_LIMITS.minMemoryBytes),
+    memory: async (choice) => requireMemory(await memoryForContainers(), kindBytesOf(choice)),
     support: kindSupport,
   },
 }
+
+/** The limit of kind is for a cluster like the playground's default. A larger choice needs more in proportion. */
+const kindBytesOf = (choice = DEFAULT_CHOICE): number =>
+  KIND_LIMITS.minMemoryBytes * Math.max(1, memoryBytesOf(choice) / memoryBytesOf(DEFAULT_CHOICE))
 
 /** Lists the engines, each with what this machine lacks to run it. */
 export async function engineSupport(): Promise<EngineListing[]> {
@@ -50,16 +61,16 @@ export async function engineSupportOf(engine: EngineName): Promise<EngineListing
 
 /**
  * Checks whether this machine can run another lab now. Throws `userns-forbidden`, `no-memory`, `disk-full`,
- * each with a hint.
+ * each with a hint. `choice` is the query of a playground.
  */
-export async function requireRoom(engine: EngineName): Promise<void> {
+export async function requireRoom(engine: EngineName, choice?: string): Promise<void> {
   const needs = NEEDS[engine]
   // A lab that runs as a Pod takes only the disk space for its archive here.
   if (!needs) return requireDisk()
   const [{ missing }] = await Promise.all([needs.support(), requireDisk()])
   const [first] = missing
   if (first) throw new HalabError(first.code, first.message, { hint: first.hint })
-  await needs.memory()
+  await needs.memory(choice === undefined ? undefined : readChoice(choice))
 }
 
 /** Memory that programs can still use without swapping; infinite if the machine does not report it. */

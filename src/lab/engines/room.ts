@@ -2,6 +2,7 @@
  * How many labs fit on a machine. A class's server, `halab doctor --seats` and the manual's page on sizing all use these
  * rules. `cpu/` has the rule for the CPU of running labs.
  */
+import { DEFAULT_CHOICE, memoryBytesOf, readChoice } from '../../wire/playground/index.ts'
 import { labsOn } from './cpu/rule.ts'
 
 export const ROOM_LIMITS = {
@@ -12,6 +13,10 @@ export const ROOM_LIMITS = {
   /** A boot uses two cores for most of its time. With fewer cores for each boot, all of them get slower. */
   coresPerBoot: 2,
 } as const
+
+/** How much more memory than `labBytes` a playground with this choice counts as. Negative for a small cluster. */
+export const extraBytesOf = (choice: string): number =>
+  memoryBytesOf(readChoice(choice)) - memoryBytesOf(DEFAULT_CHOICE)
 
 /** Sizes in which machines are offered. */
 const CORES = [2, 4, 8, 12, 16, 24, 32, 48, 64, 96, 128]

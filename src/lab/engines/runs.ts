@@ -28,6 +28,8 @@ export interface RunFile {
   readonly lab?: string
   /** Folder of the lab's course on the machine, unless it is halab's own. The agent reads a copy in the run's folder. */
   readonly course?: string
+  /** Set for the playground: its choice, as a query. */
+  readonly choice?: string
   readonly prepares?: readonly Preparation[]
   readonly engine: RunSummary['engine']
   readonly seed: number
@@ -144,7 +146,8 @@ async function listed(name: string, run: RunFile | undefined): Promise<RunSummar
   const asked = summaryOf(name, agentClient(runSocket(name)))
   if (!run?.cluster) return asked
   const summary = await asked.catch(() => undefined)
-  return summary && { ...summary, name, lab: run.lab ?? '', startedAt: run.startedAt }
+  const { lab = '', choice, startedAt } = run
+  return summary && { ...summary, name, lab, choice, startedAt }
 }
 
 export async function readRunFile(name: string): Promise<RunFile | undefined> {
@@ -168,6 +171,7 @@ export function starting(run: RunFile, lab: string): RunSummary {
     nodes: [],
     memoryBytes: null,
     stage: 'launch',
+    ...(run.choice !== undefined && { choice: run.choice }),
     ...(run.unattended && { unattended: true }),
     ...(run.pool &&
       !isClaimed(runFolder(run.name)) && {

@@ -32,15 +32,15 @@ export const PART_MEGABYTES = {
   lab: 380,
   /** An API server, a controller manager and a scheduler. */
   controlPlane: 160,
-  member: 25,
+  member: 30,
   /** What any machine takes, with its kubelet, kube-proxy and files. */
-  machine: 20,
+  machine: 25,
   addons: {
     dns: 60,
     'metrics-server': 70,
     helm: 0,
     kubeadm: 0,
-    prometheus: 100,
+    prometheus: 0,
     knative: 300,
     linkerd: 150,
     'linkerd-ha': 300,

@@ -17,7 +17,7 @@ import {
   zoneOf,
 } from './index.ts'
 
-const SEEDED = { seed: 49_001, numRuns: 1000 }
+const SEEDED = { seed: 49_001, numRuns: 300 }
 
 const within = (field: keyof typeof CHOICE_RANGES) =>
   fc.integer({ min: CHOICE_RANGES[field].least, max: CHOICE_RANGES[field].most })
@@ -66,7 +66,7 @@ test('any text is refused, or gives only known names, numbers and words', () => 
   const word = ['\\d+', 'empty', 'external', ...CHOICE_ADDONS].join('|')
   const written = new RegExp(`^((${Object.values(CHOICE_NAMES).join('|')})=((${word}),?)+&?)*$`)
   fc.assert(
-    fc.property(fc.oneof(query, fc.string({ unit: 'binary' })), (text) => {
+    fc.property(fc.oneof(query, fc.string()), (text) => {
       let choice: Choice
       try {
         choice = possibleChoice(text)

@@ -23,6 +23,7 @@ function listed(run: RunSummary) {
   return {
     name,
     lab,
+    ...(run.choice !== undefined && { choice: run.choice }),
     engine,
     state,
     startedAt,

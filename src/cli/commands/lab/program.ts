@@ -12,6 +12,12 @@ import { EVIDENCE_KINDS } from '../../parsing/evidence-kinds.ts'
 import type { WithRun } from '../../parsing/with-run.ts'
 import { stopSignals } from '../../stop-signals.ts'
 import { FAULT_HELP, FAULT_OPTIONS, type FaultWords } from './fault-help.ts'
+import {
+  addChoiceOptions,
+  type ChoiceWords,
+  PLAYGROUND_HELP,
+  queryFrom,
+} from './playground-options.ts'
 
 const STRICT_HELP = `
 Mistakes in the files of labs are printed on stderr with their file and line, but the exit status is still 0.
@@ -32,7 +38,7 @@ Examples:
   halab exec -it mine cp-1 -- vim /etc/hosts
   halab exec mine workstation -- sh -c 'kubectl get pods -A | grep etcd'`
 
-interface UpWords extends ForCourse {
+interface UpWords extends ForCourse, ChoiceWords {
   readonly engine?: EngineName
   readonly name?: string
   readonly seed?: number
@@ -56,7 +62,7 @@ export function addLabCommands(command: AddCommand, io: Io, end: End, withRun: W
       const { labs } = await import('./labs.ts')
       end(await labs({ ...options, root: course }, io))
     })
-  command('up <lab>', 'start a lab, wait until it is ready, and print its name')
+  const upCommand = command('up <lab>', 'start a lab, wait until it is ready, and print its name')
     .addOption(engineOption())
     .addOption(courseOption())
     .option('--name <name>', 'name of the running lab; by default LAB-xxxx')
@@ -66,12 +72,14 @@ export function addLabCommands(command: AddCommand, io: Io, end: End, withRun: W
         .choices(['usable', 'ready'])
         .default('ready'),
     )
+  addChoiceOptions(upCommand)
+    .addHelpText('after', PLAYGROUND_HELP)
     .addHelpText('after', IDLE_HELP)
     .addHelpText('after', MAX_LABS_HELP)
     .action(async (lab: string, options: UpWords) => {
       const { up } = await import('./up.ts')
       using stop = stopSignals()
-      end(await up({ lab, ...options }, io, stop.signal))
+      end(await up({ lab, ...options, choice: queryFrom(options) }, io, stop.signal))
     })
   command('ls', 'list running labs').action(async () => {
     const { ls } = await import('./ls.ts')

@@ -2,7 +2,7 @@ import { duration } from '../../../lib/duration.ts'
 import { cpuHere } from '../../../lab/engines/cpu/index.ts'
 import { endRun, launchRun, listRuns } from '../../../lab/engines/launch.ts'
 import { HalabError, receivedError } from '../../../lib/errors.ts'
-import { loadLab, requireEngine } from '../../../grading/labs/load.ts'
+import { loadToRun, requireEngine } from '../../../grading/labs/load.ts'
 import { checkoutDir } from '../../../lib/paths.ts'
 import { pause } from '../../../lib/polling.ts'
 import { progressPrinter } from '../../../install/toolchain/index.ts'
@@ -10,6 +10,7 @@ import { programsOf } from '../../../wire/addons.ts'
 import type { AgentClient } from '../../../wire/agent-client.ts'
 import type { EngineName, RunSummary } from '../../../wire/lab.ts'
 import { type BootProgress, bootProgress, stageName } from './boot-progress.ts'
+import { playgroundNote } from './playground-note.ts'
 import type { ForCourse } from '../../parsing/course-option.ts'
 import { EXIT } from '../../exit.ts'
 import { type Io, note, paint, print, printJson } from '../../output/io.ts'
@@ -19,6 +20,8 @@ import { showAdviceOn } from '../../output/show-mistake.ts'
 
 export interface UpOptions extends ForCourse {
   readonly lab: string
+  /** The choice of a playground, as a query. */
+  readonly choice?: string
   readonly engine?: EngineName
   readonly name?: string
   readonly seed?: number
@@ -30,12 +33,14 @@ const FOLLOW_AGAIN_MS = 250
 /** Starts a lab and waits for it. Throws `no-cpu` on a full machine. If `signal` aborts, it ends the lab and throws `interrupted`. */
 export async function up(options: UpOptions, io: Io, signal: AbortSignal): Promise<number> {
   const { lab, name, seed, wait, course = checkoutDir } = options
-  const loaded = await loadLab(course, lab)
-  const { spec } = loaded
+  const loaded = await loadToRun(course, options)
+  const { spec, choice } = loaded
   const { engine = ownEngine([spec]) } = options
   requireEngine(spec, engine)
   await requireKindFor([spec])
-  await showAdviceOn(course, [loaded], io)
+  const { folder } = loaded
+  if (folder !== undefined) await showAdviceOn(course, [{ ...loaded, folder }], io)
+  if (choice !== undefined && !io.json) note(io, playgroundNote(choice))
   const programs = programsOf(spec.addons)
   await prepare({ onProgress: progressPrinter(io.stderr), signal, programs, engine })
   if (engine !== 'pods') await cpuHere().require({ lab, engine }, await listRuns())
@@ -46,6 +51,7 @@ export async function up(options: UpOptions, io: Io, signal: AbortSignal): Promi
     const agent = await launchRun(
       {
         lab,
+        choice,
         course,
         engine,
         programs,
@@ -121,9 +127,9 @@ async function reasonOf(agent: AgentClient): Promise<HalabError> {
 }
 
 function show(run: RunSummary, wait: UpOptions['wait'], io: Io): void {
-  const { name, lab, engine, seed, state, ms, nodes } = run
+  const { name, lab, choice, engine, seed, state, ms, nodes } = run
   if (io.json) {
-    printJson(io, { name, lab, engine, seed, state, ms, nodes })
+    printJson(io, { name, lab, choice, engine, seed, state, ms, nodes })
     return
   }
   print(io, name)

@@ -10,7 +10,7 @@ export async function runs(io: Io): Promise<number> {
   else if (kept.length === 0) note(io, 'There are no saved runs. `halab up LAB` starts one.')
   else {
     const rows = kept.map(({ id, lab, startedAt, score, max }) => [
-      ...[id, lab, startedAt.slice(0, 16).replace('T', ' '), `${score}/${max}`],
+      ...[id, lab, startedAt.slice(0, 16).replace('T', ' '), max > 0 ? `${score}/${max}` : '–'],
     ])
     print(io, table([['RUN', 'LAB', 'STARTED (UTC)', 'SCORE'], ...rows]))
   }

@@ -10,6 +10,7 @@ export const MARKS: Record<TaskStatus, readonly ['green' | 'yellow' | 'red', str
 
 /** Formats the verdicts as a table, with each task's message below it and the command for the next hint. */
 export function renderResults(results: Results, io: Io, hintCommand: string): string {
+  if (results.tasks.length === 0) return 'This lab has no tasks, so there is nothing to check.'
   const lines = results.tasks.map((task) => taskLines(task, io))
   const score = `${results.score} of ${results.max} points`
   const open = results.tasks.find((task) => task.status === 'fail')

@@ -1,0 +1,19 @@
+import { counted } from '../../../lib/words.ts'
+import { memoryBytesOf, readChoice, survivalOf } from '../../../wire/playground/index.ts'
+
+/** Says what a playground with this choice costs, and which failures it survives. */
+export function playgroundNote(query: string): string {
+  const choice = readChoice(query)
+  const { controlPlanes, members, balancers, zone } = survivalOf(choice)
+  const gigabytes = (memoryBytesOf(choice) / 1e9).toFixed(1)
+  const losses = [
+    `${controlPlanes} of ${counted(choice.controlPlanes, 'control plane')}`,
+    `${members} of ${counted(choice.members, 'etcd member')}`,
+    `${balancers} of ${counted(choice.balancers, 'load balancer')}`,
+  ]
+  return [
+    `This cluster takes about ${gigabytes} GB of memory.`,
+    `Its API survives the loss of ${new Intl.ListFormat('en', { type: 'disjunction' }).format(losses)}.`,
+    ...(choice.zones > 1 ? [zone.why] : []),
+  ].join(' ')
+}
