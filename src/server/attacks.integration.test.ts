@@ -216,6 +216,7 @@ test('logging out closes the sockets of that session only', async () => {
 
 test.each([
   ['GET', '/api/labs'],
+  ['GET', '/api/playground'],
   ['GET', '/api/runs'],
   ['GET', '/api/archives'],
   ['GET', '/api/archives/tour-abcd'],

@@ -16,9 +16,13 @@ export const LESSON = z.string().regex(/^[a-z0-9][a-z0-9/-]{0,119}$/)
 
 const ENGINE = z.enum(['namespaces', 'kind', 'pods'])
 
-export const INSTALLATION = z.strictObject({ engine: ENGINE.optional() })
+/** The choice of a playground. It is checked where the lab is loaded, which gives the reason for a refusal. */
+const CHOICE = z.string().optional()
+
+export const INSTALLATION = z.strictObject({ engine: ENGINE.optional(), choice: CHOICE })
 export const START: z.ZodType<StartRequest> = z.strictObject({
   lab: name,
+  choice: CHOICE,
   engine: ENGINE.optional(),
   seed: z.int().min(0).max(0x7fff_ffff).optional(),
 })

@@ -15,6 +15,7 @@ const STATUS: Readonly<Record<string, number>> = {
   'cross-site': 403,
   forbidden: 403,
   'solution-hidden': 403,
+  'playground-off': 403,
   'lab-gone': 404,
   'no-archive': 404,
   'name-taken': 409,

@@ -4,7 +4,7 @@ import { roomInCluster, support } from '../lab/engines/pods/cluster.ts'
 import { LIMITS } from '../lab/engines/pods/limits.ts'
 import type { ClusterRoom } from '../lab/engines/pods/template.ts'
 import { HalabError } from '../lib/errors.ts'
-import { loadLab } from '../grading/labs/load.ts'
+import { loadToRun } from '../grading/labs/load.ts'
 import { bestScores } from '../evidence/recording/archives.ts'
 import { programsOf } from '../wire/addons.ts'
 import { agentClient } from '../wire/agent-client.ts'
@@ -30,7 +30,7 @@ export function runsOfCluster(root: string): Runs {
     },
     async launch(request, signal) {
       if (request.engine === 'kind') throw onlyPods()
-      const programs = programsOf((await loadLab(root, request.lab)).spec.addons)
+      const programs = programsOf((await loadToRun(root, request)).spec.addons)
       return launchRun({ ...request, engine: 'pods', course: root, programs }, signal)
     },
     list: async (only) => (await listRuns(only)).filter(({ engine }) => engine !== 'kind'),

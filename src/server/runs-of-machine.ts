@@ -4,14 +4,14 @@ import { connectRun, endRun, engineSupport, launchRun, listRuns } from '../lab/e
 import { requireRoom } from '../lab/engines/machine.ts'
 import { prepareLabs } from '../lab/engines/prepare.ts'
 import { HalabError } from '../lib/errors.ts'
-import { loadLab } from '../grading/labs/load.ts'
+import { loadToRun } from '../grading/labs/load.ts'
 import { bestScores } from '../evidence/recording/archives.ts'
 import type { OnProgress, ProgramSource } from '../install/toolchain/index.ts'
 import { programsOf } from '../wire/addons.ts'
 import { agentClient } from '../wire/agent-client.ts'
 import type { RunSummary } from '../wire/lab.ts'
 import { installerOfMachine } from './installation/of-machine.ts'
-import type { Runs } from './runs.ts'
+import type { LabRequest, Runs } from './runs.ts'
 
 /** Root on a kind node can become root on the host, so a server that others can reach offers no kind labs. */
 const NOT_SHARED = {
@@ -42,7 +42,7 @@ interface RunsOptions {
 
 export function runsOfMachine(options: RunsOptions): Runs {
   const { root, shared, closing, source, onProgress } = options
-  const setsOf = async (lab: string) => programsOf((await loadLab(root, lab)).spec.addons)
+  const setsOf = async (lab: LabRequest) => programsOf((await loadToRun(root, lab)).spec.addons)
   const installer = installerOfMachine({ setsOf, source, onProgress })
   return {
     installer,
@@ -50,7 +50,7 @@ export function runsOfMachine(options: RunsOptions): Runs {
     async launch(request, signal) {
       if (shared && request.engine === 'kind') throw notShared()
       if (request.engine === 'pods') throw notInCluster()
-      const programs = await setsOf(request.lab)
+      const programs = await setsOf(request)
       await installer.demand(request)
       if (request.pool) {
         await requireRoom('namespaces')

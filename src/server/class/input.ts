@@ -51,6 +51,7 @@ export const CHANGE = z.strictObject({
   endsAt: time.nullable().optional(),
   seats: seats.optional(),
   isLocked: z.boolean().optional(),
+  hasPlayground: z.boolean().optional(),
   lesson: LESSON.nullable().optional(),
   lessons: lessons.optional(),
   forgetAt: forgetAt.nullable().optional(),

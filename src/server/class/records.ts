@@ -18,6 +18,8 @@ export interface ClassRecord extends DaysChange {
   readonly isLms?: true
   readonly seatLimit: number
   readonly isLocked: boolean
+  /** Whether learners may use the playground. */
+  readonly hasPlayground?: boolean
   readonly lesson: string | null
   readonly lessons: readonly string[]
   readonly message: ClassMessage | null

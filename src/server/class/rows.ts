@@ -51,7 +51,8 @@ export function classRow(record: ClassRecord): Values {
     lesson: record.lesson,
     lessons: JSON.stringify(record.lessons),
     message: asJson(record.message),
-    days: asJson(daysOf(record)),
+    // This column has all settings that only some classes have.
+    days: asJson({ ...daysOf(record), ...(record.hasPlayground && { hasPlayground: true }) }),
     agenda: asJson(record.agenda ?? null),
     timer: asJson(record.timer ?? null),
   }

@@ -88,6 +88,7 @@ export function classState(sources: ClassSources, record: ClassRecord, viewer: P
     lesson,
     lessons,
     ...(record.isLms && { isLms: true }),
+    ...(record.hasPlayground && { hasPlayground: true }),
     ...(record.hours && { hours: record.hours }),
     ...dayOf(record, sources.now()),
     code: showCode(record.code),
@@ -135,6 +136,7 @@ export function seatState(sources: ClassSources, record: ClassRecord, member: Me
     watchers: consents.of(member.id),
     assignments: sources.homework.count(record.id),
     team: sources.teamOf(member.id),
+    ...(record.hasPlayground && !sources.calendar.hasExam(record.id) && { hasPlayground: true }),
   }
 }
 

@@ -79,6 +79,7 @@ const FILE: z.ZodType<ClassFile> = z.strictObject({
     seatLimit: z.int().min(1).max(CLASS_LIMITS.maxSeats),
     lesson: LESSON.nullable(),
     lessons: z.array(LESSON).max(CLASS_LIMITS.lessons),
+    hasPlayground: z.literal(true).optional(),
     ...DAYS_FIELDS,
   }),
   people: z.array(person).superRefine((people, context) => {
@@ -138,6 +139,7 @@ export function classFile(
       seatLimit,
       lesson,
       lessons,
+      ...(record.hasPlayground && { hasPlayground: true }),
       ...daysOf(record),
     },
     people,

@@ -21,6 +21,7 @@ import { installationOf, isAwaited, type SeenPart } from './status.ts'
 /** A lab on an engine. Without an id, it stands for what every lab needs. */
 interface Lab {
   readonly lab?: string | undefined
+  readonly choice?: string | undefined
   readonly engine?: EngineName | undefined
 }
 

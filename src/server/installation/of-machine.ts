@@ -8,11 +8,12 @@ import {
   type ProgramSource,
 } from '../../install/toolchain/index.ts'
 import { type ProgramSet, setsToInstall } from '../../wire/addons.ts'
+import type { StartRequest } from '../../wire/server-api.ts'
 import { createInstaller, type Installer } from './index.ts'
 
 interface MachineOptions {
   /** The sets of programs that a lab needs besides those of every lab. */
-  readonly setsOf: (lab: string) => Promise<readonly ProgramSet[]>
+  readonly setsOf: (lab: Pick<StartRequest, 'lab' | 'choice'>) => Promise<readonly ProgramSet[]>
   /** Where programs come from on a learner's own machine in a class. */
   readonly source: ProgramSource | undefined
   readonly onProgress: OnProgress | undefined
@@ -25,8 +26,8 @@ export function installerOfMachine({ setsOf, source, onProgress }: MachineOption
       ...partsOfMachine,
       install: (part, options) => partsOfMachine.install(part, { ...options, source }),
     },
-    async needsOf({ lab, engine = 'namespaces' }) {
-      const sets = setsToInstall(lab === undefined ? [] : await setsOf(lab), engine)
+    async needsOf({ lab, choice, engine = 'namespaces' }) {
+      const sets = setsToInstall(lab === undefined ? [] : await setsOf({ lab, choice }), engine)
       // Nodes in containers need no system packages of this machine, and only Linux has other nodes.
       if (engine === 'kind') return ['programs', ...sets, ...(await missingKind())]
       return [...(process.platform === 'linux' ? (['packages'] as const) : []), 'programs', ...sets]

@@ -253,3 +253,11 @@ test('the page of the own machine gives the seat back, and joins again', async (
     ['Ben', true],
   ])
 })
+
+test('the course on a learner’s machine has the playground only if the class allows it', async () => {
+  await using own = await laptop()
+  const start = () => own.page<object>('POST', '/api/runs', { lab: 'playground' })
+  expect(await start()).toMatchObject({ error: { code: 'playground-off' } })
+  await ask('POST', '/api/class/change', { hasPlayground: true })
+  await vi.waitFor(async () => expect(await start()).toMatchObject({ name: RUN.name }), PATIENCE)
+})

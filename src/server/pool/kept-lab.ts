@@ -3,8 +3,10 @@ import { HalabError } from '../../lib/errors.ts'
 import type { AgentClient } from '../../wire/agent-client.ts'
 import type { RunSummary } from '../../wire/lab.ts'
 import type { Runs } from '../runs.ts'
+import { labOfKind } from './kinds.ts'
 
 export interface KeptLab extends AsyncDisposable {
+  /** The kind of the lab. See `kinds.ts`. */
   readonly lab: string
   /** `booting`: the lab is starting. `warm`: it can be claimed. `gone`: it failed, ended, or was claimed. */
   readonly state: 'booting' | 'warm' | 'gone'
@@ -39,7 +41,7 @@ export function keepLab(lab: string, runs: Runs, failed: (error: unknown) => voi
     settled.resolve()
   }
   const launched = (async () => {
-    const { socketPath } = await runs.launch({ lab, seed, pool: true }, signal)
+    const { socketPath } = await runs.launch({ ...labOfKind(lab), seed, pool: true }, signal)
     const tie = runs.at(socketPath, 'pool')
     // This connection ties the lab to the server: when it closes, the agent ends the lab.
     void watch(tie)

@@ -1,8 +1,11 @@
 /** Routes that list labs and start them. */
 import type { FastifyInstance, FastifyRequest } from 'fastify'
-import { labSummary, loadLab, loadLabs, requireEngine } from '../../grading/labs/load.ts'
-import type { EngineListing, LabSummary, RunSummary } from '../../wire/lab.ts'
+import { labSummary, loadLabs, loadToRun, requireEngine } from '../../grading/labs/load.ts'
+import type { HalabError } from '../../lib/errors.ts'
+import { type EngineListing, type LabSummary, PLAYGROUND, type RunSummary } from '../../wire/lab.ts'
+import { choiceOfLab, choiceQuery, type PlaygroundOffer } from '../../wire/playground/index.ts'
 import type { LabListing, StartRequest } from '../../wire/server-api.ts'
+import { playgroundOff, requireSameChoice } from '../class/labs/playground.ts'
 import type { ServerContext } from '../context.ts'
 import { isKept } from '../pool/plan.ts'
 import { check, START } from '../input.ts'
@@ -13,10 +16,23 @@ import { visitorOf } from '../people/visitors.ts'
 
 export function labRoutes(
   app: FastifyInstance,
-  { root, runs, pool, labOwners, sharing, classLabs, homework, closing }: ServerContext,
+  { root, runs, pool, labOwners, sharing, classLabs, homework, closing, ownSeat }: ServerContext,
 ): void {
+  // Labs of the pool are hidden until they are claimed.
+  const runsOf = async (person: Person): Promise<readonly RunSummary[]> => {
+    const { id, role } = person
+    if (role !== 'owner') return homework.exams.shownTo(person, await sharing.runningOf(id))
+    return (await runs.list()).filter((run) => !isKept(run) && labOwners.of(run) === id)
+  }
+  /** A learner's own machine follows its class, as far as it has heard from the class. */
+  const playgroundRefusal = (person: Person): HalabError | undefined =>
+    ownSeat?.person && !ownSeat.state?.hasPlayground
+      ? playgroundOff()
+      : classLabs.playgroundRefusal(person)
+
   /** Starts a lab for the owner, an instructor or a helper. They do not wait in the queue of the learners. */
   const startNow = async (wanted: StartRequest, person: Person): Promise<RunSummary> => {
+    if (wanted.choice !== undefined) requireSameChoice(wanted, await runsOf(person))
     await classLabs.requireCpu({ lab: wanted.lab, engine: wanted.engine ?? 'namespaces' }, person)
     // Closing the server interrupts a start, as Ctrl-C does for `halab up`. Closing the page does not.
     const agent =
@@ -30,7 +46,10 @@ export function labRoutes(
 
   app.get('/api/labs', ALLOW.anyone, async (request): Promise<LabListing[]> => {
     const { labs, broken } = await loadLabs(root)
-    const summaries = labs.map(({ spec }) => labSummary(spec))
+    const summaries = labs.map(({ spec }) => ({
+      ...labSummary(spec),
+      choice: choiceQuery(choiceOfLab(spec)),
+    }))
     const sound = isLearner(request) ? summaries.map(withoutKind) : summaries
     const unusable = broken.map(({ id, code: _code, others: _others, ...where }) => ({
       id,
@@ -54,19 +73,22 @@ export function labRoutes(
     return (await told.engines).filter(({ name }) => name !== 'kind')
   })
 
-  // Labs of the pool are hidden until they are claimed.
-  app.get('/api/runs', ALLOW.anyone, async (request) => {
-    const { person } = visitorOf(request)
-    const { id, role } = person
-    if (role !== 'owner') return homework.exams.shownTo(person, await sharing.runningOf(id))
-    return (await runs.list()).filter((run) => !isKept(run) && labOwners.of(run) === id)
+  app.get('/api/playground', ALLOW.anyone, async (request): Promise<PlaygroundOffer> => {
+    const lab = labSummary((await loadToRun(root, { lab: PLAYGROUND, choice: '' })).spec)
+    const refusal = playgroundRefusal(visitorOf(request).person)?.toJSON()
+    return { lab: isLearner(request) ? withoutKind(lab) : lab, refusal }
   })
+
+  app.get('/api/runs', ALLOW.anyone, (request) => runsOf(visitorOf(request).person))
 
   app.post('/api/runs', ALLOW.anyone, async (request, reply) => {
     const { person } = visitorOf(request)
-    const wanted = check(START, request.body)
+    const asked = check(START, request.body)
     // Checked before anything starts: an unknown or broken lab, or one for another engine, is refused with a hint.
-    const { spec } = await loadLab(root, wanted.lab)
+    const { spec, choice } = await loadToRun(root, asked)
+    const wanted = { ...asked, ...(choice !== undefined && { choice }) }
+    const refusal = choice === undefined ? undefined : playgroundRefusal(person)
+    if (refusal) throw refusal
     requireEngine(spec, wanted.engine ?? 'namespaces')
     homework.exams.requireOpen(person, wanted.lab)
     const start = person.role === 'learner' ? classLabs.start : startNow

@@ -101,6 +101,18 @@ export function changeClass(id: ClassId, change: ClassChange, io: Io): Promise<n
   )
 }
 
+export function switchPlayground(id: ClassId, state: 'on' | 'off', io: Io): Promise<number> {
+  return act(
+    id,
+    io,
+    (client) => client.post('/change', { hasPlayground: state === 'on' }),
+    ({ hasPlayground }) =>
+      hasPlayground
+        ? 'Learners can use the playground now, except during an exam.'
+        : 'Learners cannot use the playground. Their running playgrounds are ended.',
+  )
+}
+
 export function closeClass(id: ClassId, io: Io): Promise<number> {
   return act(
     id,

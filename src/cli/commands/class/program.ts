@@ -162,6 +162,11 @@ function addAccess(add: AddCommand, io: Io, end: End): void {
     })
   addChange('lock', 'let in only people who have joined before', { isLocked: true })
   addChange('unlock', 'let new learners join again', { isLocked: false })
+  add('playground', 'let learners use the playground, or end their playgrounds')
+    .addArgument(new Argument('<state>', 'a class begins with off').choices(['on', 'off']))
+    .action(async (state: 'on' | 'off', { class: id }: ForClass) => {
+      end(await (await load()).switchPlayground(id, state, io))
+    })
   add('invite', 'print a code and a link for a helper or an instructor')
     .addArgument(new Argument('<role>', 'what the person can do').choices(['helper', 'instructor']))
     .addArgument(new Argument('<name...>', 'the name that learners see'))

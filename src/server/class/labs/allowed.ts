@@ -6,7 +6,7 @@ import type { ClassRecord } from '../records.ts'
 
 /** Throws `engine-not-offered`, `seed-not-offered` or `lab-not-in-class`. */
 export function requireAllowed(
-  { lab, engine = 'namespaces', seed }: StartRequest,
+  { lab, engine = 'namespaces', seed, choice }: StartRequest,
   { lessons }: ClassRecord,
   course: readonly CourseLesson[],
 ): void {
@@ -19,7 +19,8 @@ export function requireAllowed(
   // Labs are started before anybody asks for them, each with a seed of its own.
   if (seed !== undefined)
     throw new HalabError('seed-not-offered', 'In a class, the seed of a lab cannot be chosen')
-  if (lessons.length === 0) return
+  // The playground belongs to no lesson, and has a switch of its own.
+  if (lessons.length === 0 || choice !== undefined) return
   const labs = course.flatMap((lesson) => (lessons.includes(lesson.id) ? (lesson.lab ?? []) : []))
   if (labs.includes(lab)) return
   throw new HalabError('lab-not-in-class', `The lab ${lab} is not part of this class`, {

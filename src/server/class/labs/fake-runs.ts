@@ -95,13 +95,14 @@ export function fakeRuns(installer?: Runs['installer']): FakeRuns {
     },
     runs: {
       ...(installer && { installer }),
-      async launch({ lab, pool }) {
+      async launch({ lab, choice, pool }) {
         if (fake.refusal) throw fake.refusal
         const name = `${lab}-${(count += 1)}`
         const run: RunSummary = {
           ...RUN,
           name,
           lab,
+          ...(choice !== undefined && { choice }),
           state: 'booting',
           startedAt: new Date().toISOString(),
           ...(pool && { pool: { claimedAt: null, claimedMs: null } }),

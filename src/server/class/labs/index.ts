@@ -15,6 +15,7 @@ import type { StartRequest } from '../../../wire/server-api.ts'
 import type { LabOwners } from '../../people/lab-owners.ts'
 import type { Person } from '../../people/person.ts'
 import type { CourseLesson } from '../../pool/course.ts'
+import { labOfKind } from '../../pool/kinds.ts'
 import { isBooting, isKept } from '../../pool/plan.ts'
 import type { Runs } from '../../runs.ts'
 import type { Store } from '../../store/database.ts'
@@ -33,6 +34,7 @@ import { LAB_LIMITS } from './limits.ts'
 import { createNeeds } from './needs.ts'
 import { createOrders } from './orders.ts'
 import { createOutlook } from './outlook.ts'
+import { playgroundRefusal } from './playground.ts'
 import { createStarts } from './starts.ts'
 import { createSupply, type Supply } from './supply.ts'
 
@@ -58,6 +60,8 @@ export interface ClassLabs extends AsyncDisposable {
   spare(request: StartRequest): Promise<AgentClient | undefined>
   /** Throws `class-over` if this is a learner whose time is over, and `class-paused` during a pause. */
   requireTime(person: Person): void
+  /** `playground-off` if this is a learner who may not have a playground now. */
+  playgroundRefusal(person: Person): HalabError | undefined
   injectFault(
     record: ClassRecord,
     request: ClassFaultRequest,
@@ -139,6 +143,21 @@ export function createClassLabs(options: ClassLabsOptions): ClassLabs {
     return { kept: own.flatMap(({ kept }) => kept ?? []), trouble: supply.troubleWith(missing) }
   }
 
+  const refusalOf = ({ role, classId }: Person) =>
+    role === 'learner' ? playgroundRefusal(classes.find(classId ?? ''), options.hasExam) : undefined
+  /** Ends the playgrounds of learners who may not have one any more. Nobody waits for that, because it takes a while. */
+  const ending = new Set<string>()
+  const endPlaygrounds = () => {
+    for (const { learner, run } of labs.all) {
+      if (run.choice === undefined || ending.has(run.name) || !refusalOf(learner)) continue
+      ending.add(run.name)
+      void runs
+        .end(run.name)
+        .catch((error: unknown) => warn(error, `${run.name} not ended`))
+        .finally(() => ending.delete(run.name))
+    }
+  }
+
   async function look(): Promise<void> {
     ends.closeClasses()
     const learners = classes.list().flatMap(({ id }) => classes.learners(id))
@@ -151,6 +170,7 @@ export function createClassLabs(options: ClassLabsOptions): ClassLabs {
     const running = await runs.list()
     supply.see(running)
     labs.see(running)
+    endPlaygrounds()
     await cpu.see(running)
     isWatching = true
     needs.pass(new Map(learners.map((each) => [each.id, passedOf(each)])))
@@ -189,7 +209,7 @@ export function createClassLabs(options: ClassLabsOptions): ClassLabs {
       const { kept, trouble } = preparedFor(classId)
       const ready = Object.groupBy(
         kept.filter(({ state }) => state === 'warm'),
-        ({ lab }) => lab,
+        ({ lab }) => labOfKind(lab).lab,
       )
       return {
         ready: Object.fromEntries(
@@ -246,6 +266,7 @@ export function createClassLabs(options: ClassLabsOptions): ClassLabs {
       return supply.remove(found, run) ? found.claim() : undefined
     },
     requireTime: ends.requireTime,
+    playgroundRefusal: refusalOf,
     injectFault: faults.inject,
     async endLabsOf(classId) {
       if (classes.find(classId)?.closedAt === null) await endPrepared(classId)

@@ -2,6 +2,7 @@
 import { lastsWeeks } from '../../../wire/days-api.ts'
 import type { CourseLesson } from '../../pool/course.ts'
 import type { KeptLab } from '../../pool/kept-lab.ts'
+import { kindOf } from '../../pool/kinds.ts'
 import type { ClassBook } from '../book.ts'
 import { dayOf } from '../days/index.ts'
 import type { ClassRecord, Member } from '../records.ts'
@@ -49,7 +50,7 @@ interface NeedsOptions {
 export function createNeeds(options: NeedsOptions): Needs {
   const { classes, labs, orders, cpu, course, isHere, now } = options
   let passed: ReadonlyMap<string, readonly string[]> = new Map()
-  const running = (person: string) => labs.of(person).map(({ lab }) => lab)
+  const running = (person: string) => labs.of(person).map(kindOf)
 
   /** The labs that each of these learners is running or has passed. */
   const servedOf = (party: readonly Member[]): ReadonlySet<string> => {

@@ -1,4 +1,5 @@
 /** Learners who wait for a lab. A learner keeps the place by asking again and again. */
+import { labOfKind } from '../../pool/kinds.ts'
 import { LAB_LIMITS } from './limits.ts'
 
 export interface Waiting {
@@ -26,7 +27,8 @@ export function createQueue(
   arrange = (all: readonly Waiting[]): readonly Waiting[] => all,
 ): Queue {
   const asked = new Map<string, Waiting & { readonly atMs: number }>()
-  const keyOf = (person: string, lab: string) => `${person} ${lab}`
+  // A learner has one place for the playground, whatever they choose.
+  const keyOf = (person: string, lab: string) => `${person} ${labOfKind(lab).lab}`
   const list = () => {
     for (const [key, { atMs }] of asked) if (now() - atMs > LAB_LIMITS.placeMs) asked.delete(key)
     return arrange([...asked.values()])

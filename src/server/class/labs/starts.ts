@@ -4,12 +4,14 @@ import { pause } from '../../../lib/polling.ts'
 import type { RunSummary } from '../../../wire/lab.ts'
 import type { StartRequest } from '../../../wire/server-api.ts'
 import type { KeptLab } from '../../pool/kept-lab.ts'
+import { kindOf } from '../../pool/kinds.ts'
 import type { Member } from '../records.ts'
 import { idsOf, type Sharing, type Team } from '../teams/sharing.ts'
 import type { CpuRoom } from './cpu-room.ts'
 import type { LearnerLab, LearnerLabs } from './learner-labs.ts'
 import { LAB_LIMITS } from './limits.ts'
 import type { Outlook } from './outlook.ts'
+import { requireSameChoice } from './playground.ts'
 import type { Queue, Waiting } from './queue.ts'
 import type { Supply } from './supply.ts'
 
@@ -17,7 +19,7 @@ export interface Starts {
   /**
    * Returns the learner's lab, which may still be starting. If the learner or their team is already running this lab,
    * it is that one, because both devices of a learner, or two members, may ask for it.
-   * Throws `too-many-labs`, `too-many`, `lab-queued`, or the reason why
+   * Throws `too-many-labs`, `too-many`, `other-choice`, `lab-queued`, or the reason why
    * the lab could not be started.
    */
   start(learner: Member, request: StartRequest): Promise<RunSummary>
@@ -61,11 +63,13 @@ export function createStarts(options: StartsOptions): Starts {
     queue.list().find((each) => each.lab === lab && !each.isPaused && people.includes(each.person))
       ?.person
 
-  async function start(learner: Member, { lab }: StartRequest, team?: Team): Promise<RunSummary> {
+  async function start(learner: Member, request: StartRequest, team?: Team): Promise<RunSummary> {
+    const lab = kindOf(request)
     const mine = await sharing.runningOf(learner.id)
     // A team may still be running the lab of an exam that has just opened.
     const usable = mine.filter((run) => run.state !== 'failed' && (team ?? !run.team))
-    const same = usable.find((run) => run.lab === lab)
+    requireSameChoice(request, usable)
+    const same = usable.find((run) => run.lab === request.lab)
     if (same) return same
     if (mine.length >= LAB_LIMITS.labsPerLearner) throw tooMany(mine)
     const person = placeOf(idsOf(team) ?? [], lab) ?? learner.id

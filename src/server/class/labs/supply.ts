@@ -2,6 +2,7 @@
 import { errorBody, type ErrorBody } from '../../../lib/errors.ts'
 import { POD_STAGE, type RunSummary } from '../../../wire/lab.ts'
 import { type KeptLab, keepLab } from '../../pool/kept-lab.ts'
+import { kindOf, labOfKind } from '../../pool/kinds.ts'
 import { isBooting, isKept } from '../../pool/plan.ts'
 import type { Runs } from '../../runs.ts'
 import { median } from '../median.ts'
@@ -9,7 +10,7 @@ import { createBootTimes } from './boot-times.ts'
 import { type Capacity, clusterCapacity, cpuShortage, machineCapacity } from './capacity.ts'
 import type { CpuRoom } from './cpu-room.ts'
 import type { Demands } from './demands.ts'
-import { ROOM_LIMITS } from '../../../lab/engines/room.ts'
+import { extraBytesOf, ROOM_LIMITS } from '../../../lab/engines/room.ts'
 import { LAB_LIMITS } from './limits.ts'
 import { planLabs } from './plan.ts'
 
@@ -79,10 +80,15 @@ export function createSupply(options: SupplyOptions): Supply {
   const preparing = () => kept.filter(({ state }) => state === 'booting').map(({ lab }) => lab)
   /** The room for a lab after `ahead` others have begun to boot. Labs outside the class count, too. */
   const roomFor = (lab: string, ahead = 0) =>
-    capacity?.roomFor(bytesOf(lab), {
+    capacity?.roomFor(bytesOf(lab) + extraOfBooting(), {
       booting: others().filter(isBooting).length + preparing().length + ahead,
       all: others().length + kept.length + ahead,
     }) ?? 'full'
+  /** What the playgrounds that are booting will take beyond the memory of usual labs. */
+  const extraOfBooting = () =>
+    [...others().filter(isBooting).map(kindOf), ...preparing()]
+      .map(labOfKind)
+      .reduce((sum, { choice }) => sum + (choice ? extraBytesOf(choice) : 0), 0)
   /** Those of these labs that have not been prepared. */
   const missingOf = (labs: readonly string[]) => planLabs({ firm: labs, soft: [] }, kept).missing
   const capacityNow = async (): Promise<Capacity> =>
@@ -91,6 +97,8 @@ export function createSupply(options: SupplyOptions): Supply {
       : machineCapacity(await freeBytes(), cores, cpu.usedCores)
   /** Memory of a lab of this kind: the median of those that are running. A paused one may be in swap. */
   const bytesOf = (lab: string) => {
+    const { choice } = labOfKind(lab)
+    if (choice !== undefined) return ROOM_LIMITS.labBytes + extraBytesOf(choice)
     const measured = seen.flatMap((run) =>
       run.lab === lab && run.state === 'ready' && run.memoryBytes ? [run.memoryBytes] : [],
     )
@@ -143,7 +151,7 @@ export function createSupply(options: SupplyOptions): Supply {
     const found = new Map<string, ErrorBody>()
     for (const lab of new Set(planLabs(demands(), kept).missing)) {
       // If the lab's definition is broken, its start reports that.
-      const reason = await installer.begin({ lab }).catch(() => null)
+      const reason = await installer.begin(labOfKind(lab)).catch(() => null)
       if (reason) found.set(lab, reason)
     }
     uninstalled = found
