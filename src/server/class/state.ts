@@ -101,6 +101,7 @@ export function classStates(
     lesson,
     lessons,
     ...(record.isLms && { isLms: true }),
+    ...(record.hasPlayground && { hasPlayground: true }),
     ...(record.hours && { hours: record.hours }),
     ...dayOf(record, sources.now()),
     code: showCode(record.code),
@@ -150,6 +151,7 @@ export function seatState(sources: ClassSources, record: ClassRecord, member: Me
     watchers: consents.of(member.id),
     assignments: sources.homework.count(record.id),
     team: sources.teamOf(member.id),
+    ...(record.hasPlayground && !sources.calendar.hasExam(record.id) && { hasPlayground: true }),
   }
 }
 
