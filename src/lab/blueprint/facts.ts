@@ -130,3 +130,11 @@ export const isAddonNamespace = (namespace = ''): boolean =>
 
 /** Group of the administrator in the `admin.conf` that kubeadm makes. */
 export const CLUSTER_ADMINS = 'kubeadm:cluster-admins'
+
+/** GOGC of etcd and the control plane. `engines/gogc.ts` chooses between the two. */
+export const GOGC = {
+  /** For labs that share a machine. Unlike GOMEMLIMIT, this stays cheap if a learner fills the cluster with objects. */
+  small: 20,
+  /** For a lab with plenty of memory. This is Go's default; a higher value saves little more time. */
+  fast: 100,
+} as const

@@ -10,11 +10,11 @@ import { checkoutDir } from '../../lib/paths.ts'
 import { forcedProxyMode, resolveSets } from '../../install/toolchain/index.ts'
 import { setsToInstall, type ProgramSet } from '../../wire/addons.ts'
 import type { AgentClient } from '../../wire/agent-client.ts'
-import { type EngineName, runPrefix } from '../../wire/lab.ts'
-import { gogcFrom } from './gogc.ts'
+import { type EngineName, runPrefix, type RunSummary } from '../../wire/lab.ts'
+import { chooseGogc } from './gogc.ts'
 import { ensureKind } from './kind/kind-program.ts'
 import { removeOrphans } from './kind/reap.ts'
-import { requireRoom } from './machine.ts'
+import { freeMemoryBytes, requireRoom } from './machine.ts'
 import { startInCluster } from './pods/launch.ts'
 import { prepareLabs } from './prepare.ts'
 import { listRuns, type RunFile } from './runs.ts'
@@ -40,6 +40,8 @@ export interface LaunchRequest {
   readonly pool?: true
   /** Set if other learners use this machine, too. The lab then has stricter limits. */
   readonly inClass?: boolean
+  /** Set if the caller runs several labs at the same time. The lab then saves memory. */
+  readonly oneOfMany?: boolean
   /** Set if a command runs scripts in the lab. A server then saves no score of it. */
   readonly unattended?: boolean
   /** Set if the agent must write a tape. HALAB_TAPE=1 sets it for every lab. */
@@ -59,9 +61,14 @@ export async function launchRun(
   const beganNs = request.beganNs ?? process.hrtime.bigint()
   const engine = request.engine ?? 'namespaces'
   const idleMinutes = idleMinutesFrom(process.env['HALAB_IDLE_MINUTES'])
-  const gogc = gogcFrom(process.env['HALAB_GOGC'])
+  const gogc = await chooseGogc({
+    isOneOfMany:
+      engine !== 'namespaces' || !!(request.inClass || request.pool || request.oneOfMany),
+    freeBytes: await freeMemoryBytes(),
+    countOthers: async () => (await listRuns()).filter(isInUseHere).length,
+  })
   const proxyMode = forcedProxyMode()
-  await requireRoom(engine)
+  await requireRoom(engine, gogc)
   if (engine !== 'pods') await resolveSets(setsToInstall(request.programs, engine), { signal })
   if (engine === 'kind') await ensureKind(signal)
   // Prepare the golden snapshot and the compile cache only for this engine. A kind cluster uses neither of them, and
@@ -82,7 +89,7 @@ export async function launchRun(
     beganNs: String(beganNs),
     goldenKey: goldenKey(request.programs),
     idleMinutes,
-    ...(gogc !== undefined && { gogc }),
+    gogc,
     ...(proxyMode && { proxyMode }),
     programs: request.programs,
     ...(request.pool && { pool: true }),
@@ -92,6 +99,9 @@ export async function launchRun(
   }
   return engine === 'pods' ? startInCluster(run, request.onStep, signal) : startAgent(run, signal)
 }
+
+const isInUseHere = ({ engine, pool }: RunSummary): boolean =>
+  engine !== 'pods' && pool?.claimedAt !== null
 
 function msSince(ns: bigint): number {
   return Number((process.hrtime.bigint() - ns) / 1_000_000n)

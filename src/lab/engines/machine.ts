@@ -1,10 +1,12 @@
 /** Checks, before anything is started, whether this machine can run a lab right now. */
 import { mkdir, statfs } from 'node:fs/promises'
 import { totalmem } from 'node:os'
+import { GOGC } from '../blueprint/facts.ts'
 import { HalabError } from '../../lib/errors.ts'
 import { stateDir } from '../../lib/paths.ts'
 import { memoryHere, moreMemoryHint } from '../../lib/resources.ts'
 import type { EngineListing, EngineName } from '../../wire/lab.ts'
+import { extraBytesWith } from './gogc.ts'
 import { engineInfo } from './kind/engine-info.ts'
 import { LIMITS as KIND_LIMITS } from './kind/limits.ts'
 import { support as kindSupport } from './kind/support.ts'
@@ -12,7 +14,7 @@ import { support } from './namespaces/support.ts'
 import type { Support } from './types.ts'
 
 /**
- * Free memory that a lab needs. A lab with one control plane uses about 0.5 GB, one with three about 1 GB, plus etcd's
+ * Free memory that a lab with the small GOGC needs. A lab with one control plane uses about 0.5 GB, one with three about 1 GB, plus etcd's
  * files.
  */
 const MIN_MEMORY_BYTES = 900 << 20
@@ -21,12 +23,13 @@ const MIN_DISK_BYTES = 100 << 20
 
 interface Needs {
   /** Throws `no-memory`. */
-  memory(): Promise<void>
+  memory(gogc: number): Promise<void>
   support(): Promise<Support>
 }
 const NEEDS: Readonly<Partial<Record<EngineName, Needs>>> = {
   namespaces: {
-    memory: async () => requireMemory(await freeMemoryBytes(), MIN_MEMORY_BYTES),
+    memory: async (gogc) =>
+      requireMemory(await freeMemoryBytes(), MIN_MEMORY_BYTES + extraBytesWith(gogc)),
     support,
   },
   kind: {
@@ -52,14 +55,14 @@ export async function engineSupportOf(engine: EngineName): Promise<EngineListing
  * Checks whether this machine can run another lab now. Throws `userns-forbidden`, `no-memory`, `disk-full`,
  * each with a hint.
  */
-export async function requireRoom(engine: EngineName): Promise<void> {
+export async function requireRoom(engine: EngineName, gogc: number = GOGC.small): Promise<void> {
   const needs = NEEDS[engine]
   // A lab that runs as a Pod takes only the disk space for its archive here.
   if (!needs) return requireDisk()
   const [{ missing }] = await Promise.all([needs.support(), requireDisk()])
   const [first] = missing
   if (first) throw new HalabError(first.code, first.message, { hint: first.hint })
-  await needs.memory()
+  await needs.memory(gogc)
 }
 
 /** Memory that programs can still use without swapping; infinite if the machine does not report it. */

@@ -3,15 +3,19 @@
  * rules. `cpu/` has the rule for the CPU of running labs.
  */
 import { labsOn } from './cpu/rule.ts'
+import { extraBytesWith, sharedGogc } from './gogc.ts'
 
 export const ROOM_LIMITS = {
-  /** Memory of a lab, until a running one of the same kind has been measured. It has a margin for addons and Pods. */
+  /** Memory of a small lab, until a running one of its kind has been measured. It has a margin for addons and Pods. */
   labBytes: 1.3e9,
   /** Memory that stays free for the server, the system, and what learners start in their labs. */
   reserveBytes: 1.6e9,
   /** A boot uses two cores for most of its time. With fewer cores for each boot, all of them get slower. */
   coresPerBoot: 2,
 } as const
+
+/** Memory of a lab that is one of many and has not been measured. A higher HALAB_GOGC raises it. Throws `bad-gogc`. */
+export const labBytesOfMany = (): number => ROOM_LIMITS.labBytes + extraBytesWith(sharedGogc())
 
 /** Sizes in which machines are offered. */
 const CORES = [2, 4, 8, 12, 16, 24, 32, 48, 64, 96, 128]
@@ -33,7 +37,7 @@ export function machineFor(labs: number): MachineSize | null {
 
 /** How many labs that have not been measured fit into this much free memory. */
 export const labsIn = (freeBytes: number): number =>
-  Math.max(0, Math.floor((freeBytes - ROOM_LIMITS.reserveBytes) / ROOM_LIMITS.labBytes))
+  Math.max(0, Math.floor((freeBytes - ROOM_LIMITS.reserveBytes) / labBytesOfMany()))
 
 export interface Machine {
   readonly freeBytes: number
@@ -50,7 +54,7 @@ export type Room = 'free' | 'busy' | 'full'
 /** Whether the machine can start another lab right now. */
 export function roomFor(labBytes: number, machine: Machine): Room {
   const { freeBytes, cores, booting, usedCores } = machine
-  const leftBytes = freeBytes - booting * ROOM_LIMITS.labBytes - ROOM_LIMITS.reserveBytes
+  const leftBytes = freeBytes - booting * labBytesOfMany() - ROOM_LIMITS.reserveBytes
   if (leftBytes < labBytes) return 'full'
   return booting < bootsAtOnce(cores, usedCores) ? 'free' : 'busy'
 }

@@ -41,7 +41,7 @@ export interface RunFile {
   readonly programs?: readonly ProgramSet[]
   /** Minutes without activity after which the lab is paused. With 0, it is never paused. */
   readonly idleMinutes?: number
-  /** GOGC of etcd and the control plane, if it is not halab's default. */
+  /** GOGC of etcd and the control plane; the small value if absent. */
   readonly gogc?: number
   /** The mode of kube-proxy, if HALAB_PROXY_MODE has named one. */
   readonly proxyMode?: ProxyMode

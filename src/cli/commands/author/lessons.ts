@@ -80,7 +80,8 @@ export async function lessons(
   const launch = (lab: string) => {
     const launched = launching.then(async () => {
       const programs = await programsOfLabs([lab], root)
-      return launchRun({ lab, course: root, engine, seed, programs, unattended: true }, signal)
+      const request = { lab, course: root, engine, seed, programs, unattended: true }
+      return launchRun({ ...request, oneOfMany: chosen.length > 1 && jobs !== 1 }, signal)
     })
     launching = launched.catch(() => undefined)
     return launched

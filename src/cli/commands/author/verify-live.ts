@@ -63,7 +63,7 @@ export async function runLive(
   const start: StartRun = async (lab) => {
     const request = { lab, course, engine, programs: programs.get(lab) ?? [], tape: record }
     const agent = await launchRun(
-      { ...request, unattended: true, ...(seed !== undefined && { seed }) },
+      { ...request, unattended: true, oneOfMany: jobs > 1, ...(seed !== undefined && { seed }) },
       signal,
     )
     const run = await gateRun(agent, signal)

@@ -35,7 +35,7 @@ export interface BootOptions {
   readonly spec: ClusterSpec
   /** The addons that the lab installs after the boot. */
   readonly addons?: readonly Addon[]
-  /** GOGC of etcd and the control plane, if it is not halab's default. */
+  /** GOGC of etcd and the control plane; the small value if absent. */
   readonly gogc?: number | undefined
   readonly proxyMode?: ProxyMode | undefined
   readonly binaries: string

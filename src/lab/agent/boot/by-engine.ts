@@ -17,7 +17,7 @@ export interface BootRequest {
   readonly spec: ClusterSpec
   readonly begins: ClusterStart
   readonly addons: readonly Addon[]
-  /** GOGC of etcd and the control plane, if it is not halab's default. */
+  /** GOGC of etcd and the control plane; the small value if absent. */
   readonly gogc?: number | undefined
   /** The mode of kube-proxy, if the kernel should not decide it. */
   readonly forcedMode?: ProxyMode | undefined

@@ -1,5 +1,5 @@
 /** Knows the images for which halab has a program. Containers of all other images are simulated. */
-import { ADDON_VERSIONS, VERSIONS } from '../../blueprint/facts.ts'
+import { ADDON_VERSIONS, GOGC, VERSIONS } from '../../blueprint/facts.ts'
 import { HELLO_IMAGE, KNATIVE_IMAGES } from '../../blueprint/knative/index.ts'
 import { PREVIOUS } from '../../blueprint/releases.ts'
 import type { KubeContainer } from '../../../lib/kube-client/index.ts'
@@ -36,13 +36,6 @@ export const CONTROL_PLANE = [
  * a second core: two replicas together then use less than one replica with Go's defaults.
  */
 const FRUGAL = { GOGC: '50', GOMAXPROCS: '1' }
-
-/**
- * Makes etcd and the control plane collect garbage when their heap has grown by 20 %, and not only when it has doubled.
- * Unlike GOMEMLIMIT, this stays cheap if a learner fills the cluster with objects. docs/measurements.md compares other
- * values.
- */
-const DEFAULT_GOGC = 20
 
 /** Stops Go from sampling allocations for heap profiles. Its table of samples takes about 1.5 MB in each process. */
 const NO_HEAP_PROFILE = { GODEBUG: 'memprofilerate=0' }
@@ -81,7 +74,7 @@ const OF_SOME_LABS: Readonly<Record<string, Omit<Program, 'entrypoint'> & { prog
 export function knownImages(
   programs = HALAB_BIN,
   isInstalled: (program: string) => boolean = () => true,
-  gogc = DEFAULT_GOGC,
+  gogc: number = GOGC.small,
 ): ImageTable {
   const web = { entrypoint: [`${programs}/halab-web`], args: [] }
   const table = new Map<string, Program>([

@@ -9,7 +9,7 @@ import { createBootTimes } from './boot-times.ts'
 import { type Capacity, clusterCapacity, cpuShortage, machineCapacity } from './capacity.ts'
 import type { CpuRoom } from './cpu-room.ts'
 import type { Demands } from './demands.ts'
-import { ROOM_LIMITS } from '../../../lab/engines/room.ts'
+import { labBytesOfMany } from '../../../lab/engines/room.ts'
 import { LAB_LIMITS } from './limits.ts'
 import { planLabs } from './plan.ts'
 
@@ -94,7 +94,7 @@ export function createSupply(options: SupplyOptions): Supply {
     const measured = seen.flatMap((run) =>
       run.lab === lab && run.state === 'ready' && run.memoryBytes ? [run.memoryBytes] : [],
     )
-    return median(measured) ?? ROOM_LIMITS.labBytes
+    return median(measured) ?? labBytesOfMany()
   }
 
   const end = async (which: (lab: KeptLab) => boolean) => {
