@@ -60,7 +60,7 @@ const IN_NAMESPACES: Booter = {
       const from = { files, binaries: paths.binaries, goldenPath: GOLDEN_COPY }
       return bootCluster({ ...common, ...from, socketDir }, signal)
     }
-    // Load this module only here, because it needs the certificate library on the agent's own thread.
+    // Load this module only here, because most labs begin with a cluster.
     const [{ bootEmpty }] = await Promise.all([
       import('./empty/index.ts'),
       files[Symbol.asyncDispose](),

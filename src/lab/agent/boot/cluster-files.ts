@@ -1,6 +1,6 @@
 /**
  * Makes a cluster's files on a separate thread, because the agent has to start and connect nodes at the same time.
- * Loading the certificate library takes a tenth of a second, and making forty certificates takes three tenths.
+ * Forty certificates and the manifests take a tenth of a second or two.
  */
 import { statSync } from 'node:fs'
 import { Worker } from 'node:worker_threads'
@@ -23,7 +23,7 @@ export interface FilesMaker extends AsyncDisposable {
   make(spec: ClusterSpec): Promise<ClusterFiles>
 }
 
-/** Starts the thread, which then loads the library. Call this well before the files are needed. */
+/** Starts the thread, which then loads its modules. Call this well before the files are needed. */
 export function beginFiles(): FilesMaker {
   const worker = new Worker(new URL('./files-worker.ts', import.meta.url), { env: threadEnv() })
   worker.unref()

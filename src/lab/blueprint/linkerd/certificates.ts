@@ -14,7 +14,7 @@ export interface LinkerdCertificates {
   readonly policyValidator: PemPair
 }
 
-/** Loads the certificate library only now, because the agents of all labs import this file. */
+/** Loads the code for certificates only now, because the agents of all labs import this file. */
 async function createAuthority(name: string): Promise<Authority> {
   return (await import('../certificates.ts')).createAuthority(name)
 }

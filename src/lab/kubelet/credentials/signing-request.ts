@@ -33,7 +33,7 @@ export async function requestCertificate(
   wanted: Wanted,
 ): Promise<PemPair> {
   const { nodeName, journal } = context
-  // The certificate library takes a tenth of a second to load, and most labs never need it here.
+  // Most labs never need this module here.
   const { createSigningRequest } = await import('../../blueprint/certificates.ts')
   const { request, key } = await createSigningRequest({
     commonName: `system:node:${nodeName}`,
