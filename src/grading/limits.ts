@@ -43,6 +43,8 @@ export const BLINDED_WATCH_MS = 5_000
 export const SCRIPT_LIMIT_MS = 480_000
 /** How often the gate requests results; the agent grades every second by itself. */
 export const GATE_POLL_MS = 500
+/** How often a lab is asked whether it is ready. Each trial and each submission waits for half of this time. */
+export const READY_POLL_MS = 100
 /** The size of a stored trial when it is unpacked. A grader that lists all Pods every second adds some MiB a minute. */
 export const STORED_TRIAL_BYTES = 256 << 20
 

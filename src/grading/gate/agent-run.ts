@@ -8,7 +8,7 @@ import type { ExecEnd, ExecRequest } from '../../wire/agent-api.ts'
 import { type AgentClient, agentSocketUrl } from '../../wire/agent-client.ts'
 import type { RunSummary } from '../../wire/lab.ts'
 import type { Results } from '../../wire/results.ts'
-import { GATE_POLL_MS, READY_LIMIT_MS } from '../limits.ts'
+import { READY_LIMIT_MS, READY_POLL_MS } from '../limits.ts'
 import { TAPE_FILE } from '../tape/events.ts'
 import type { GateRun, RunTape, ScriptEnd } from './run.ts'
 
@@ -72,7 +72,7 @@ async function untilReady(agent: AgentClient, signal: AbortSignal): Promise<RunS
     const limitMs = READY_LIMIT_MS[run.engine]
     if (performance.now() - began > limitMs)
       throw new HalabError('not-ready', `The lab was not ready after ${limitMs / 1000} s.`)
-    await pause(GATE_POLL_MS, signal)
+    await pause(READY_POLL_MS, signal)
   }
 }
 

@@ -51,6 +51,10 @@ export interface RunFile {
   readonly inClass?: true
   /** Set if a command runs scripts in the lab, and no person works in it. */
   readonly unattended?: true
+  /** Set if the lab boots, but begins its set-up only after `markClaimed`. */
+  readonly waitsForClaim?: true
+  /** Set if the lab starts with a low priority for the CPU. */
+  readonly lowPriority?: true
   /** Set if the agent writes a tape, from which the run can be graded again. */
   readonly tape?: true
   /** Both are set if the lab runs in a cluster, and the relay serves it here. `archive` is the folder for its copy. */

@@ -21,6 +21,8 @@ export interface Machine {
   readonly hasPriorities: boolean
 }
 
+const BOOTING = new Set(['booting', 'usable'])
+
 export async function machineHere(): Promise<Machine> {
   const cores = coresHere()
   // A priority does not help below a CPU quota: when a boot has used the quota up, all labs have to wait.
@@ -43,9 +45,12 @@ export function startAhead(labs: Labs, { hasPriorities }: Machine, signal: Abort
   const untilOver = AbortSignal.any([signal, over.signal])
   const how = { waitsForClaim: true, lowPriority: hasPriorities }
   const launched = launchLab(labs, how, untilOver)
+  const raise = async (name: string) => {
+    if (hasPriorities) await setPriority(runFolder(name), 'normal')
+  }
   let isBooting = true
   const booted = launched
-    .then(({ agent }) => untilWaiting(agent, untilOver))
+    .then(({ agent }) => untilBooted(agent, untilOver))
     .catch(() => undefined)
     .finally(() => (isBooting = false))
   return {
@@ -57,24 +62,28 @@ export function startAhead(labs: Labs, { hasPriorities }: Machine, signal: Abort
       const lab = await launched
       await using onFailure = new AsyncDisposableStack()
       onFailure.use(lab.held)
-      if (hasPriorities) await setPriority(runFolder(lab.name), 'normal')
-      await booted
-      await requireUnharmed(lab.agent, signal)
+      await raise(lab.name)
+      const inTime = AbortSignal.timeout(GRADE_LIMITS.answerMs)
+      await requireUnharmed(lab.agent, AbortSignal.any([signal, inTime]))
       markClaimed(runFolder(lab.name))
       onFailure.move()
-      return whenReady(lab, signal)
+      return await whenReady(lab, signal)
     },
     async [Symbol.asyncDispose]() {
       over.abort()
-      await using _held = (await launched.catch(() => undefined))?.held
+      const lab = await launched.catch(() => undefined)
+      if (!lab) return
+      await using _held = lab.held
+      // On a busy machine, a lab with the low priority would be slow to end.
+      await raise(lab.name).catch(() => undefined)
     },
   }
 }
 
-/** Resolves when the lab waits for its claim, has failed, or has ended. */
-async function untilWaiting(agent: AgentClient, signal: AbortSignal): Promise<void> {
+/** Resolves when the lab waits for its claim, is ready, has failed, or has ended. */
+async function untilBooted(agent: AgentClient, signal: AbortSignal): Promise<void> {
   for await (const line of agent.evidence({ follow: true, kind: 'lab', signal }))
-    if (line.kind === 'lab' && (line.stage === WAITING_STAGE || line.state === 'failed')) return
+    if (line.kind === 'lab' && (line.stage === WAITING_STAGE || !BOOTING.has(line.state))) return
 }
 
 /**
@@ -85,4 +94,5 @@ async function requireUnharmed(agent: AgentClient, signal: AbortSignal): Promise
   for await (const line of agent.evidence({ kind: 'process', signal }))
     if (line.kind === 'process' && line.event === 'exit' && !line.component.startsWith('pod/'))
       throw new HalabError('lab-harmed', `${line.component} on ${line.node} has ended`)
+  signal.throwIfAborted()
 }

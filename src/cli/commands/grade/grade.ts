@@ -12,9 +12,11 @@ import {
   gradeAll,
   gradesCsv,
   gradesJunit,
+  labsNeeded,
   type Layout,
   listSubmission,
   openKeptGrades,
+  supplyLabs,
 } from '../../../grading/submissions/index.ts'
 import type { GradeReport, ListedSubmission } from '../../../wire/grades.ts'
 import { counted } from '../../../lib/words.ts'
@@ -22,6 +24,7 @@ import type { ForCourse } from '../../parsing/course-option.ts'
 import { EXIT } from '../../exit.ts'
 import { type Io, note, print, printJson } from '../../output/io.ts'
 import { mustBeWritable, writeOutput } from '../../output/output-file.ts'
+import { hasRoomNow, machineHere, mostAhead, startAhead } from './ahead.ts'
 import { prepareLabsFor, startLab } from './labs.ts'
 import { renderList } from './render-list.ts'
 import { renderProgress, renderReport } from './render.ts'
@@ -31,6 +34,8 @@ export interface GradeOptions extends ForCourse {
   /** Paths of submissions, or of folders and zip files with submissions. */
   readonly work: readonly string[]
   readonly jobs?: number
+  /** If false, a lab boots only when it is the turn of its submission. */
+  readonly bootAhead?: boolean
   /** Time limit of each script, in seconds. */
   readonly timeout?: number
   readonly junit?: string
@@ -86,7 +91,7 @@ async function reportOf(
   io: Io,
   signal: AbortSignal,
 ): Promise<GradeReport> {
-  const { fresh = false, sharedUser = false } = options
+  const { fresh = false, sharedUser = false, bootAhead = true } = options
   const course = courseOf(lab)
   const timeoutMs = timeoutMsOf(options)
   const { id, title } = lab.spec
@@ -100,6 +105,18 @@ async function reportOf(
   const sources = await contentOf(checkoutDir, id, 'namespaces', course)
   const kept = await openKeptGrades(join(stateDir(), 'grades'), `${sources} ${timeoutMs}`)
   note(io, `Grading ${counted(submissions.length, 'submission')} for ${id}, ${jobs} at a time.`)
+  const machine = await machineHere()
+  const most = bootAhead && submissions.length > jobs ? mostAhead(jobs, machine) : 0
+  const needed = most > 0 ? await labsNeeded(submissions, { kept, fresh, signal }) : 0
+  if (needed > jobs) note(io, 'The next labs boot while the present submissions run.')
+  await using supply = supplyLabs({
+    needed,
+    mostAhead: most,
+    signal,
+    hasRoom: hasRoomNow,
+    start: () => startLab(labs, signal),
+    startAhead: () => startAhead(labs, machine, signal),
+  })
   let done = 0
   const results = await gradeAll(submissions, {
     lab,
@@ -108,7 +125,7 @@ async function reportOf(
     kept,
     fresh,
     signal,
-    start: () => startLab(labs, signal),
+    start: () => supply.take(),
     report(result, when) {
       done += 1
       note(io, `${done}/${submissions.length} ${renderProgress(result, when, io.stderr)}`)
