@@ -1,4 +1,5 @@
 import { outliveOutput } from '../../../lib/disk/index.ts'
+import { sharedGogc } from '../../../lab/engines/gogc.ts'
 import { support } from '../../../lab/engines/namespaces/support.ts'
 import { support as clusterSupport } from '../../../lab/engines/pods/cluster.ts'
 import type { ErrorBody } from '../../../lib/errors.ts'
@@ -36,6 +37,8 @@ export async function serve(
   const io = given.stdout === process.stdout ? { ...given, ...outliveOutput() } : given
   const { ownSeat, course } = options
   if (await showRunning(options, io)) return EXIT.done
+  // Refuse an invalid HALAB_GOGC now, because a class needs the value whenever it looks for room.
+  sharedGogc()
   if (course !== undefined) await showAllMistakes(course, io)
   const onProgress = progressPrinter(io.stderr)
   await ensureSite({ onProgress, signal })
