@@ -3,6 +3,7 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { execa } from 'execa'
+import { sharedGogc } from '../src/lab/engines/gogc.ts'
 import { checkoutDir } from '../src/lib/paths.ts'
 import { agentClient, type AgentClient } from '../src/wire/agent-client.ts'
 
@@ -14,6 +15,8 @@ export interface OwnLabs extends AsyncDisposable {
   /** The same, but `signal` interrupts the command. It then rejects as soon as the command has cleaned up. */
   halabUntil(signal: AbortSignal, ...args: readonly string[]): Promise<string>
   agent(name: string): AgentClient
+  /** From now on, labs get the GOGC of a class, so that they take as much memory as there. */
+  saveMemory(): void
 }
 
 /** Largest output of a command. It is enough for an hour of evidence. */
@@ -21,7 +24,7 @@ const BYTES_MAX = 256 << 20
 
 export async function ownLabs(): Promise<OwnLabs> {
   const folder = await mkdtemp(join(tmpdir(), 'hb-'))
-  const env = {
+  const env: OwnLabs['env'] = {
     ...process.env,
     HALAB_RUNTIME: join(folder, 'run'),
     HALAB_STATE: join(folder, 'state'),
@@ -44,6 +47,9 @@ export async function ownLabs(): Promise<OwnLabs> {
       return (await execa(program, args, { ...apart, cancelSignal: signal })).stdout
     },
     agent: (name) => agentClient(join(env.HALAB_RUNTIME, name, 'agent.sock')),
+    saveMemory() {
+      env['HALAB_GOGC'] = String(sharedGogc())
+    },
     async [Symbol.asyncDispose]() {
       await execa(program, ['down', '--all'], apart).catch(() => undefined)
       await rm(folder, { recursive: true, force: true })

@@ -1,8 +1,9 @@
 /**
  * Measures how fast a lab starts and what it costs at rest, beside kwokctl's cluster with a single member. The two are
  * started in turn, so that both are affected if the machine slows down. Prints tables and writes bench/results.json.
+ * The times are those of a single learner's lab, and the cost at rest is that of a lab in a class, which has a lower GOGC.
  *
- *   npm run bench -- start [--runs 5]
+ *   npm run bench -- start [--runs 5] [--times-only]
  */
 import { resolveToolchain } from '../src/install/toolchain/index.ts'
 import type { RunSummary } from '../src/wire/lab.ts'
@@ -40,12 +41,16 @@ try {
     samples.push({ kwokctl: await timeCluster(kwokctl), ...(await timeLab(`bench-${i}`)) })
     console.error(`run ${i + 1} of ${runs}:`, JSON.stringify(samples.at(-1)))
   }
-  // One after the other, because PSS divides the pages of a program among all processes that run it.
-  console.error('kwokctl at rest, for a minute and a half')
-  const peer = await clusterAtRest(kwokctl, signal)
-  console.error('the lab at rest, for four minutes')
-  const start = (name: string) => own.halabUntil(signal, 'up', LAB, '--name', name)
-  await report(samples, await labAtRest(own, start, signal), peer)
+  if (process.argv.includes('--times-only')) await report(samples)
+  else {
+    // One after the other, because PSS divides the pages of a program among all processes that run it.
+    console.error('kwokctl at rest, for a minute and a half')
+    const peer = await clusterAtRest(kwokctl, signal)
+    own.saveMemory()
+    console.error('the lab at rest, with the GOGC of a class, for four minutes')
+    const start = (name: string) => own.halabUntil(signal, 'up', LAB, '--name', name)
+    await report(samples, { lab: await labAtRest(own, start, signal), kwokctl: peer })
+  }
 } catch (error) {
   if (!signal.aborted) throw error
 }

@@ -40,6 +40,7 @@ try {
 
 async function compare(): Promise<void> {
   await using own = await ownLabs()
+  own.saveMemory()
   Object.assign(process.env, own.env)
   await own.halabUntil(signal, 'up', LAB, '--name', 'in-memory')
   const peer = await measureAndEnd(own, 'in-memory')

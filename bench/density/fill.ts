@@ -46,6 +46,7 @@ export async function fill(
   signal: AbortSignal,
 ): Promise<Filled> {
   await using own = await ownLabs()
+  own.saveMemory()
   Object.assign(process.env, own.env)
   using pages = new DisposableStack()
   const late = AbortSignal.timeout(Math.round(minutes * 60_000))

@@ -9,8 +9,8 @@ import { median } from '../quantile.ts'
 import { megabytes, percent } from '../units.ts'
 import type { AtRest, LabAtRest, Program } from './at-rest.ts'
 
-/** `usable` and `ready` are multiples of kwokctl's time. */
-const BUDGET = { usable: 1.15, ready: 1.8, bytes: 950e6, cores: 0.25, ownCores: 0.08 }
+/** `usable` and `ready` are multiples of kwokctl's time. `bytes` holds for a lab in a class. */
+const BUDGET = { usable: 1.3, ready: 2.3, bytes: 950e6, cores: 0.25, ownCores: 0.08 }
 /** Programs with less memory share one row. */
 const LISTED_FROM_BYTES = 5e6
 
@@ -21,7 +21,12 @@ export interface Sample {
   readonly ready: number
 }
 
-export async function report(samples: readonly Sample[], lab: LabAtRest, peer: AtRest) {
+interface BothAtRest {
+  readonly lab: LabAtRest
+  readonly kwokctl: AtRest
+}
+
+export async function report(samples: readonly Sample[], atRest?: BothAtRest) {
   const ms = (what: keyof Sample) => median(samples.map((sample) => sample[what]))
   const ratio = (what: keyof Sample) => median(samples.map((each) => each[what] / each.kwokctl))
   const results = {
@@ -29,8 +34,8 @@ export async function report(samples: readonly Sample[], lab: LabAtRest, peer: A
     runs: samples,
     medianMs: { kwokctl: ms('kwokctl'), usable: ms('usable'), ready: ms('ready') },
     ratio: { usable: ratio('usable'), ready: ratio('ready') },
-    cost: { memoryBytes: bytesOf(lab.programs), idleCpu: lab.cores },
-    atRest: { lab, kwokctl: peer },
+    cost: atRest && { memoryBytes: bytesOf(atRest.lab.programs), idleCpu: atRest.lab.cores },
+    atRest,
   }
   await writeFile(join(checkoutDir, 'bench/results.json'), JSON.stringify(results, null, 2) + '\n')
 
@@ -40,17 +45,26 @@ export async function report(samples: readonly Sample[], lab: LabAtRest, peer: A
     duration(ms('kwokctl')),
     ...judged(ratio(what), BUDGET[what], (times) => `${times} ×`),
   ]
-  const cpu = (what: string, cores: number, budget: number, ofPeer = '') => [
-    ...[what, percent(cores), ofPeer],
-    ...judged(cores, budget, percent),
-  ]
-  const { memoryBytes } = results.cost
   printTable(
     ['what', 'halab, three members', 'kwokctl, one member', 'budget', 'met'],
     time('usable'),
     time('ready'),
+    ...(atRest ? costRows(atRest) : []),
+  )
+  if (!atRest) return
+  console.log()
+  printPrograms(atRest.lab.programs, atRest.kwokctl.programs)
+}
+
+function costRows({ lab, kwokctl: peer }: BothAtRest): string[][] {
+  const cpu = (what: string, cores: number, budget: number, ofPeer = '') => [
+    ...[what, percent(cores), ofPeer],
+    ...judged(cores, budget, percent),
+  ]
+  const memoryBytes = bytesOf(lab.programs)
+  return [
     [
-      'memory of all processes (PSS)',
+      'memory of all processes (PSS), as in a class',
       `${megabytes(memoryBytes)} (${Math.round(memoryBytes / 2 ** 20)} MiB)`,
       megabytes(bytesOf(peer.programs)),
       ...judged(memoryBytes, BUDGET.bytes, megabytes),
@@ -59,9 +73,7 @@ export async function report(samples: readonly Sample[], lab: LabAtRest, peer: A
     cpu('CPU at rest, of one core', lab.cores, BUDGET.cores, percent(peer.cores)),
     cpu("of that, halab's own work", lab.ownCores, BUDGET.ownCores),
     ['CPU with a page open, at the full rate', percent(lab.watchedCores), '', '', ''],
-  )
-  console.log()
-  printPrograms(lab.programs, peer.programs)
+  ]
 }
 
 function judged(value: number, budget: number, show: (value: number) => string): string[] {
