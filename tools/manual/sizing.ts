@@ -43,7 +43,7 @@ an earlier lab.
 
 | what | rule |
 | --- | --- |
-| memory of a lab in a class | counts as ${gigabytes(ROOM_LIMITS.labBytes)}, until a running lab of the same kind has been measured |
+| memory of a lab in a class | counts as ${gigabytes(ROOM_LIMITS.labBytes)}, or more with [a higher \`HALAB_GOGC\`](measurements.md#memory-or-a-short-start), until a running lab of the same kind has been measured |
 | memory that stays free in a class | ${gigabytes(ROOM_LIMITS.reserveBytes)}, for the server, the system, and what learners start |
 | CPU of all running labs | at most ${share * 100} % of the cores. A first lab always starts |
 | CPU of a new lab | counts as ${labCores} of a core, or ${kindLabCores} on the engine \`kind\`, until the same lab has been measured |
