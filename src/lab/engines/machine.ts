@@ -1,6 +1,7 @@
 /** Checks, before anything is started, whether this machine can run a lab right now. */
 import { mkdir, statfs } from 'node:fs/promises'
 import { totalmem } from 'node:os'
+import { GOGC } from '../blueprint/facts.ts'
 import { HalabError } from '../../lib/errors.ts'
 import { stateDir } from '../../lib/paths.ts'
 import { memoryHere, moreMemoryHint } from '../../lib/resources.ts'
@@ -11,6 +12,7 @@ import {
   memoryBytesOf,
   readChoice,
 } from '../../wire/playground/index.ts'
+import { extraBytesWith } from './gogc.ts'
 import { engineInfo } from './kind/engine-info.ts'
 import { LIMITS as KIND_LIMITS } from './kind/limits.ts'
 import { support as kindSupport } from './kind/support.ts'
@@ -18,7 +20,7 @@ import { support } from './namespaces/support.ts'
 import type { Support } from './types.ts'
 
 /**
- * Free memory that a lab needs. A lab with one control plane uses about 0.5 GB, one with three about 1 GB, plus etcd's
+ * Free memory that a lab with the small GOGC needs. A lab with one control plane uses about 0.5 GB, one with three about 1 GB, plus etcd's
  * files.
  */
 const MIN_MEMORY_BYTES = 900 << 20
@@ -27,17 +29,20 @@ const MIN_DISK_BYTES = 100 << 20
 
 interface Needs {
   /** Throws `no-memory`. `choice` is that of a playground. */
-  memory(choice?: Choice): Promise<void>
+  memory(gogc: number, choice?: Choice): Promise<void>
   support(): Promise<Support>
 }
 const NEEDS: Readonly<Partial<Record<EngineName, Needs>>> = {
   namespaces: {
-    memory: async (choice) =>
-      requireMemory(await freeMemoryBytes(), choice ? memoryBytesOf(choice) : MIN_MEMORY_BYTES),
+    async memory(gogc, choice) {
+      const smallBytes = choice ? memoryBytesOf(choice) : MIN_MEMORY_BYTES
+      requireMemory(await freeMemoryBytes(), smallBytes + extraBytesWith(gogc))
+    },
     support,
   },
   kind: {
-    memory: async (choice) => requireMemory(await memoryForContainers(), kindBytesOf(choice)),
+    memory: async (_gogc, choice) =>
+      requireMemory(await memoryForContainers(), kindBytesOf(choice)),
     support: kindSupport,
   },
 }
@@ -63,14 +68,17 @@ export async function engineSupportOf(engine: EngineName): Promise<EngineListing
  * Checks whether this machine can run another lab now. Throws `userns-forbidden`, `no-memory`, `disk-full`,
  * each with a hint. `choice` is the query of a playground.
  */
-export async function requireRoom(engine: EngineName, choice?: string): Promise<void> {
+export async function requireRoom(
+  engine: EngineName,
+  { gogc = GOGC.small, choice }: { readonly gogc?: number; readonly choice?: string } = {},
+): Promise<void> {
   const needs = NEEDS[engine]
   // A lab that runs as a Pod takes only the disk space for its archive here.
   if (!needs) return requireDisk()
   const [{ missing }] = await Promise.all([needs.support(), requireDisk()])
   const [first] = missing
   if (first) throw new HalabError(first.code, first.message, { hint: first.hint })
-  await needs.memory(choice === undefined ? undefined : readChoice(choice))
+  await needs.memory(gogc, choice === undefined ? undefined : readChoice(choice))
 }
 
 /** Memory that programs can still use without swapping; infinite if the machine does not report it. */

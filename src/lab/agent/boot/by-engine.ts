@@ -17,7 +17,7 @@ export interface BootRequest {
   readonly spec: ClusterSpec
   readonly begins: ClusterStart
   readonly addons: readonly Addon[]
-  /** GOGC of etcd and the control plane, if it is not halab's default. */
+  /** GOGC of etcd and the control plane; the small value if absent. */
   readonly gogc?: number | undefined
   /** The mode of kube-proxy, if the kernel should not decide it. */
   readonly forcedMode?: ProxyMode | undefined
@@ -60,7 +60,7 @@ const IN_NAMESPACES: Booter = {
       const from = { files, binaries: paths.binaries, goldenPath: GOLDEN_COPY }
       return bootCluster({ ...common, ...from, socketDir }, signal)
     }
-    // Load this module only here, because it needs the certificate library on the agent's own thread.
+    // Load this module only here, because most labs begin with a cluster.
     const [{ bootEmpty }] = await Promise.all([
       import('./empty/index.ts'),
       files[Symbol.asyncDispose](),

@@ -10,7 +10,7 @@ import { createBootTimes } from './boot-times.ts'
 import { type Capacity, clusterCapacity, cpuShortage, machineCapacity } from './capacity.ts'
 import type { CpuRoom } from './cpu-room.ts'
 import type { Demands } from './demands.ts'
-import { extraBytesOf, ROOM_LIMITS } from '../../../lab/engines/room.ts'
+import { extraBytesOf, labBytesOfMany } from '../../../lab/engines/room.ts'
 import { LAB_LIMITS } from './limits.ts'
 import { planLabs } from './plan.ts'
 
@@ -98,11 +98,11 @@ export function createSupply(options: SupplyOptions): Supply {
   /** Memory of a lab of this kind: the median of those that are running. A paused one may be in swap. */
   const bytesOf = (lab: string) => {
     const { choice } = labOfKind(lab)
-    if (choice !== undefined) return ROOM_LIMITS.labBytes + extraBytesOf(choice)
+    if (choice !== undefined) return labBytesOfMany() + extraBytesOf(choice)
     const measured = seen.flatMap((run) =>
       run.lab === lab && run.state === 'ready' && run.memoryBytes ? [run.memoryBytes] : [],
     )
-    return median(measured) ?? ROOM_LIMITS.labBytes
+    return median(measured) ?? labBytesOfMany()
   }
 
   const end = async (which: (lab: KeptLab) => boolean) => {
