@@ -7,6 +7,7 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { copyFile } from 'node:fs/promises'
 import { namespacesEngine } from '../engines/namespaces/index.ts'
 import { paths } from '../engines/namespaces/paths.ts'
+import { FIRST_SITE } from '../engines/namespaces/site.ts'
 import { ENDPOINT, MANIFESTS } from '../blueprint/facts.ts'
 import { releaseOf } from '../blueprint/releases.ts'
 import type { Node } from '../engines/types.ts'
@@ -48,7 +49,7 @@ export async function makeGolden(
   const waiting = { signal }
   await using booted = await bootCluster(
     {
-      engine: namespacesEngine,
+      engine: namespacesEngine(FIRST_SITE),
       spec: {
         topology: { controlPlanes: 1, workers: 0, etcd: 'stacked', balancers: 1 },
         release: releaseOf(programs),
@@ -110,7 +111,7 @@ export async function makeGolden(
     'the API server to stop',
     async () => {
       return (
-        !(await hasOpenPort(node.address, 6443)) &&
+        !(await hasOpenPort(cluster, node.address)) &&
         node.components().every((name) => name === 'etcd')
       )
     },

@@ -73,9 +73,15 @@ export interface Cluster extends AsyncDisposable {
   readonly nodes: ReadonlyMap<NodeName, Node>
   /**
    * Returns how the agent can connect to host:port in the lab's network: through the Unix socket `socketPath`, or
-   * directly if there is none. Either way, the connection comes from the agent's own address in that network.
+   * directly if there is none. Either way, the connection comes from the agent's own address in that network. Only a
+   * connection from `localAddress` reaches a spare.
    */
-  reach(host: string, port: number): { readonly socketPath?: string }
+  reach(
+    host: string,
+    port: number,
+  ): { readonly socketPath?: string; readonly localAddress?: string }
+  /** Makes a spare the cluster in use. The cluster that was in use must have been disposed of. */
+  takeOver?(): Promise<void>
   /**
    * Whether the agent's own link to the lab's network exists. Without this link, all nodes look dead to the agent, so
    * its observations must not be recorded as evidence.

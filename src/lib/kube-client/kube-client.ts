@@ -11,6 +11,8 @@ export interface KubeClientOptions {
   readonly server: string
   /** Path of a Unix socket that leads to `server`. The connection through the socket uses TLS, too. */
   readonly socketPath?: string
+  /** The address from which the client connects. */
+  readonly localAddress?: string
   /** Name that is expected in the server's certificate. If absent, it is the name in `server`. */
   readonly servername?: string
   /** Certificate of the CA, in PEM. `cert` and `key` are in PEM, too. */
@@ -201,13 +203,14 @@ export function createKubeClient(options: KubeClientOptions): KubeClient {
 }
 
 function openPool(
-  { server, servername, socketPath }: KubeClientOptions,
+  { server, servername, socketPath, localAddress }: KubeClientOptions,
   secureContext: SecureContext,
   connections: number | null,
   timeoutMs: number,
 ): Pool {
   return new Pool(server, {
     connections,
+    ...(localAddress && { localAddress }),
     // HTTP/2 would put all requests on one connection, where they would all wait behind a request that hangs.
     allowH2: false,
     keepAliveTimeout: KEEP_ALIVE_MS,

@@ -8,7 +8,7 @@ import { chmod } from 'node:fs/promises'
 import { promisify } from 'node:util'
 import { etcdNodes, etcdRestoreArgs, staticPodOrder, unitsOf } from '../../blueprint/index.ts'
 import type { AgentCredentials, ClusterFiles, ClusterSpec, NodeKit } from '../../blueprint/index.ts'
-import { ENDPOINT, ETCD_DATA, PORTS } from '../../blueprint/facts.ts'
+import { ENDPOINT, ETCD_DATA } from '../../blueprint/facts.ts'
 import type { Cluster, Engine, EngineIo, Node } from '../../engines/types.ts'
 import { settleAll } from '../../engines/settle-all.ts'
 import type { Addon, ProxyMode } from '../../../wire/addons.ts'
@@ -117,6 +117,7 @@ export async function bootCluster(
   const upload = {
     spec,
     addons: options.addons ?? [],
+    cluster,
     credentials: files.agent,
     server: first.address,
   }
@@ -269,18 +270,19 @@ async function startControlPlane(
       const begun = before === first ? serves : hasOpenPort
       await until(
         `the API server of ${before.name} to start`,
-        () => begun(before.address, PORTS.api),
+        () => begun(cluster, before.address),
         later,
       )
       await place(node, 'kube-apiserver', files)
     }
   })()
+  rest.catch(() => undefined)
   // Start the controller manager and the scheduler when the API server has only its RBAC roles left to write. It then
   // mostly waits, and all three are ready at the same time. If they started earlier, the API server would refuse their
   // requests, and they would wait for seconds before they try again.
   await until(
     'the first API server to be almost ready',
-    () => almostReady(first.address, files.agent),
+    () => almostReady(cluster, first.address, files.agent),
     waiting,
   )
   servers.isUp(first.name)
@@ -299,7 +301,7 @@ async function startControlPlane(
         // would take CPU time from it.
         await until(
           `the API server of ${node.name} to be almost ready`,
-          () => almostReady(node.address, files.agent),
+          () => almostReady(cluster, node.address, files.agent),
           later,
         )
         servers.isUp(node.name)

@@ -3,6 +3,7 @@ import { copyFile } from 'node:fs/promises'
 import { namespacesEngine } from '../../engines/namespaces/index.ts'
 import { paths } from '../../engines/namespaces/paths.ts'
 import { proxyModeHere } from '../../engines/namespaces/proxy-mode.ts'
+import { FIRST_SITE, type Site } from '../../engines/namespaces/site.ts'
 import type { EngineIo } from '../../engines/types.ts'
 import type { ClusterSpec } from '../../blueprint/index.ts'
 import { releaseOf } from '../../blueprint/releases.ts'
@@ -21,6 +22,8 @@ export interface BootRequest {
   readonly gogc?: number | undefined
   /** The mode of kube-proxy, if the kernel should not decide it. */
   readonly forcedMode?: ProxyMode | undefined
+  /** Set if the cluster is a spare. Only the engine `namespaces` has spares. */
+  readonly site?: Site
   /** Makes the cluster's files. The boot disposes of this object. */
   readonly files: FilesMaker
   readonly io: EngineIo
@@ -52,10 +55,11 @@ const GOLDEN_COPY = `${paths.lab}/golden.db`
 const IN_NAMESPACES: Booter = {
   keep: (key) => copyFile(`${paths.golden}/${key}.db`, GOLDEN_COPY),
   async boot(request, signal) {
-    const { spec, begins, addons, gogc, files, io, changePower } = request
+    const { spec, begins, addons, gogc, files, io, changePower, site = FIRST_SITE } = request
     const proxyMode = await proxyModeOf(request)
-    const common = { engine: namespacesEngine, spec, addons, gogc, proxyMode, io, changePower }
-    const socketDir = paths.sockets
+    const engine = namespacesEngine(site)
+    const common = { engine, spec, addons, gogc, proxyMode, io, changePower }
+    const socketDir = site.sockets
     if (begins === 'running') {
       const from = { files, binaries: paths.binaries, goldenPath: GOLDEN_COPY }
       return bootCluster({ ...common, ...from, socketDir }, signal)

@@ -72,10 +72,18 @@ async function answers(
   return (await status(scheme, { socketPath, path })) === 200
 }
 
-/** Whether a server has opened its port. An API server opens its port long before it answers requests. */
-export function hasOpenPort(address: string, port: number): Promise<boolean> {
+type Reachable = Pick<Cluster, 'reach'>
+
+const apiServer = (cluster: Reachable, host: string) => ({
+  host,
+  port: PORTS.api,
+  ...cluster.reach(host, PORTS.api),
+})
+
+/** Whether an API server has opened its port, which it does long before it answers requests. */
+export function hasOpenPort(cluster: Reachable, address: string): Promise<boolean> {
   return new Promise((resolve) => {
-    const socket = connect({ host: address, port, timeout: LIMITS.probeTimeoutMs })
+    const socket = connect({ ...apiServer(cluster, address), timeout: LIMITS.probeTimeoutMs })
     const answer = (open: boolean) => {
       socket.destroy()
       resolve(open)
@@ -86,23 +94,22 @@ export function hasOpenPort(address: string, port: number): Promise<boolean> {
   })
 }
 
-/** Whether a server answers requests, with any status. */
-export async function serves(address: string, port: number): Promise<boolean> {
-  return (await status('https', { host: address, port, path: '/livez' })) !== undefined
+/** Whether an API server answers requests, with any status. */
+export async function serves(cluster: Reachable, address: string): Promise<boolean> {
+  return (await status('https', { ...apiServer(cluster, address), path: '/livez' })) !== undefined
 }
-export async function readyz(cluster: Pick<Cluster, 'reach'>, address: string): Promise<boolean> {
-  const target = { host: address, port: PORTS.api, ...cluster.reach(address, PORTS.api) }
-  return (await status('https', { ...target, path: '/readyz' })) === 200
+export async function readyz(cluster: Reachable, address: string): Promise<boolean> {
+  return (await status('https', { ...apiServer(cluster, address), path: '/readyz' })) === 200
 }
 
 /** True if the API server is ready, except for the hooks that every API server finishes last. */
 export async function almostReady(
+  cluster: Reachable,
   address: string,
   { ca, recorder }: Pick<AgentCredentials, 'ca' | 'recorder'>,
 ): Promise<boolean> {
   const { text } = await ask('https', {
-    host: address,
-    port: PORTS.api,
+    ...apiServer(cluster, address),
     path: '/readyz?verbose',
     ca,
     ...recorder,

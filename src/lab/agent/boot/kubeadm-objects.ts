@@ -3,6 +3,7 @@ import { PORTS } from '../../blueprint/facts.ts'
 import type { AgentCredentials, ClusterSpec } from '../../blueprint/index.ts'
 import { kubeadmObjects } from '../../blueprint/kubeadm/index.ts'
 import { DEFAULT_STORAGE_CLASS } from '../../blueprint/storage.ts'
+import type { Cluster } from '../../engines/types.ts'
 import { HalabError } from '../../../lib/errors.ts'
 import { createKubeClient } from '../../../lib/kube-client/index.ts'
 import { type Addon, withNeeded } from '../../../wire/addons.ts'
@@ -13,6 +14,7 @@ import { until } from './conditions.ts'
 export interface Upload {
   readonly spec: ClusterSpec
   readonly addons: readonly Addon[]
+  readonly cluster: Pick<Cluster, 'reach'>
   readonly credentials: AgentCredentials
   /** Address of an API server that is ready. */
   readonly server: string
@@ -24,11 +26,12 @@ export interface Upload {
  * starting. Throws `boot-timeout`.
  */
 export async function uploadKubeadmObjects(
-  { spec, addons, credentials: { ca, recorder }, server }: Upload,
+  { spec, addons, cluster, credentials: { ca, recorder }, server }: Upload,
   signal: AbortSignal,
 ): Promise<void> {
   await using client = createKubeClient({
     server: `https://${server}:${PORTS.api}`,
+    ...cluster.reach(server, PORTS.api),
     ca,
     ...recorder,
     timeoutMs: LIMITS.applyTimeoutMs,

@@ -21,8 +21,8 @@ const host = {
   sizesTmpfs: String(spawnSync('bwrap', ['--help']).stdout).includes('--size '),
 }
 
-export function bootSandbox(node: NodeSummary): Promise<BootedSandbox> {
-  const child = spawn('bwrap', bwrapArgs({ node, ...host, statusFd: 3 }), {
+export function bootSandbox(node: NodeSummary, folder: string): Promise<BootedSandbox> {
+  const child = spawn('bwrap', bwrapArgs({ node, folder, ...host, statusFd: 3 }), {
     stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
     env: { PATH: process.env['PATH'] ?? '' },
   })

@@ -2,10 +2,12 @@ import { expect, test } from 'vitest'
 import { SYSLOG_SOCKET } from '../../blueprint/facts.ts'
 import type { NodeSummary } from '../../../wire/lab.ts'
 import { bwrapArgs } from './bwrap.ts'
+import { paths } from './paths.ts'
 
 const sandbox = (node: NodeSummary, sizesTmpfs = true) =>
   bwrapArgs({
     node,
+    folder: paths.node(node.name),
     links: ['bin'],
     folders: [],
     hostEtc: ['/etc/alternatives'],

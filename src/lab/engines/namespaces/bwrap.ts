@@ -38,6 +38,8 @@ const USR_LINKS = ['bin', 'sbin', 'lib', 'lib64', 'lib32', 'libx32']
 
 export interface SandboxOptions {
   readonly node: NodeSummary
+  /** The folder with the node's own files. */
+  readonly folder: string
   /** The folders in `USR_LINKS` that are links on the host, and those that are real folders there. */
   readonly links: readonly string[]
   readonly folders: readonly string[]
@@ -56,8 +58,7 @@ export interface SandboxOptions {
 export const sandboxCandidates = { usr: USR_LINKS, etc: HOST_ETC }
 
 export function bwrapArgs(options: SandboxOptions): string[] {
-  const { node } = options
-  const own = paths.node(node.name)
+  const { node, folder: own } = options
   const learner = node.role === 'workstation'
   const id = learner ? '1000' : '0'
   const size = (mebibytes: number) =>
@@ -106,14 +107,14 @@ export function bwrapArgs(options: SandboxOptions): string[] {
  * Gives a control plane a writable /usr/libexec/kubernetes. The host's /usr is read-only and has no such mount point. So
  * /usr/libexec becomes a folder of links, which lead to a second view of the host's /usr.
  */
-function libexecArgs({ node, libexec }: SandboxOptions): string[] {
+function libexecArgs({ node, folder, libexec }: SandboxOptions): string[] {
   if (node.role !== 'control-plane' || !libexec) return []
   const links = libexec
     .filter((name) => name !== posix.basename(KUBERNETES_LIBEXEC))
     .flatMap((name) => ['--symlink', `/opt/halab/usr/libexec/${name}`, `/usr/libexec/${name}`])
   return [
     ...['--ro-bind', '/usr', '/opt/halab/usr', '--tmpfs', '/usr/libexec', ...links],
-    ...['--bind', paths.node(node.name) + KUBERNETES_LIBEXEC, KUBERNETES_LIBEXEC],
+    ...['--bind', folder + KUBERNETES_LIBEXEC, KUBERNETES_LIBEXEC],
     ...['--remount-ro', '/usr/libexec'],
   ]
 }

@@ -10,21 +10,36 @@ import { AGENT_ADDRESS, KUBERNETES_LIBEXEC, SPARE_FOLDERS } from '../../blueprin
 import type { NodeSummary } from '../../../wire/lab.ts'
 import { hasKubelet, layout, podCidr } from '../../blueprint/layout.ts'
 import type { Cluster, Engine } from '../types.ts'
-import { run } from './command.ts'
-import { applyCuts, createBridge, removeAgentAddress, type Cut } from './network.ts'
+import {
+  addAgentAddress,
+  applyCuts,
+  createBridge,
+  removeAgentAddress,
+  removeBridge,
+  type Cut,
+} from './network.ts'
 import { NamespaceNode } from './node.ts'
 import { paths } from './paths.ts'
 import { allPids, pss } from './proc.ts'
 import { scanProcesses } from './scan.ts'
+import type { Site } from './site.ts'
 import { createSwap } from './swap/index.ts'
 
-export const namespacesEngine: Engine = {
+/** Nodes of the spare. They are not counted in the memory of the cluster in use. */
+const nodesOfSpare = new Set<NamespaceNode>()
+/** Programs are installed only once, because the nodes of the cluster in use may be running them. */
+let installed: Promise<void> | undefined
+
+export const namespacesEngine = (site: Site): Engine => ({
   name: 'namespaces',
   // The check needs most of the toolchain's modules, which an agent has no other use for.
   support: async () => (await import('./support.ts')).support(),
   async start(topology, io, signal) {
-    await Promise.all([createBridge(), installPrograms()])
+    await Promise.all([createBridge(site), (installed ??= installPrograms())])
+    await mkdir(site.sockets, { recursive: true })
     const cuts: Cut[] = []
+    const apply = (all: readonly Cut[]) =>
+      applyCuts(all.map(({ from, to }) => ({ from: site.idOf(from), to: site.idOf(to) })))
     const summaries = layout(topology)
     const nodes = new Map(
       summaries.map((summary) => [
@@ -32,6 +47,7 @@ export const namespacesEngine: Engine = {
         new NamespaceNode(summary, {
           topology,
           io,
+          site,
           routes: (of) => podRoutes(of, summaries),
           async cut(node, from, direction) {
             const others =
@@ -42,7 +58,7 @@ export const namespacesEngine: Engine = {
               { from: node, to: other },
               ...(direction === 'both' ? [{ from: other, to: node }] : []),
             ])
-            await applyCuts([...cuts, ...more])
+            await apply([...cuts, ...more])
             cuts.push(...more)
           },
           async reconnect(node, from) {
@@ -52,7 +68,7 @@ export const namespacesEngine: Engine = {
                 (from !== 'all' && !from.includes(cut.from) && !from.includes(cut.to)),
             )
             cuts.splice(0, cuts.length, ...keep)
-            await applyCuts(cuts)
+            await apply(cuts)
           },
         }),
       ]),
@@ -60,25 +76,38 @@ export const namespacesEngine: Engine = {
     const scan = scanProcesses(nodes, io)
     signal.addEventListener('abort', () => scan.stop(), { once: true })
     await Promise.all([...nodes.values()].map((node) => prepareFolders(node)))
-    return { ...cluster(nodes, scan), swap: createSwap(signal) }
+    return { ...cluster(nodes, scan, site), swap: createSwap(signal) }
   },
-}
+})
 
-function cluster(nodes: Map<string, NamespaceNode>, scan: { stop(): void }): Cluster {
+function cluster(nodes: Map<string, NamespaceNode>, scan: { stop(): void }, site: Site): Cluster {
+  let { side } = site
+  if (side) for (const node of nodes.values()) nodesOfSpare.add(node)
+  const unlist = () => nodes.forEach((node) => nodesOfSpare.delete(node))
   const eachOn = (act: (node: NamespaceNode) => Promise<void>) =>
     Promise.all([...nodes.values()].filter((node) => node.power !== 'off').map(act))
   const thawed: NamespaceNode[] = []
   return {
     nodes,
     balancer: 'haproxy',
-    reach: () => ({}),
+    reach: () => (side ? { localAddress: side.address } : {}),
+    async takeOver() {
+      await addAgentAddress(site)
+      side = undefined
+      unlist()
+    },
     hasOwnLink,
     async memoryBytes() {
-      const sizes = await Promise.all(allPids().map(pss))
+      const ofSpare = new Set([...nodesOfSpare].flatMap((node) => node.pids()))
+      const sizes = await Promise.all(
+        allPids()
+          .filter((pid) => !ofSpare.has(pid))
+          .map(pss),
+      )
       return sizes.reduce((sum, size) => sum + size, 0)
     },
     async cutAgent() {
-      await removeAgentAddress()
+      await removeAgentAddress(site)
     },
     async pause() {
       await eachOn(async (node) => {
@@ -96,9 +125,13 @@ function cluster(nodes: Map<string, NamespaceNode>, scan: { stop(): void }): Clu
     async [Symbol.asyncDispose]() {
       scan.stop()
       await Promise.all([...nodes.values()].map((node) => node.powerOff()))
-      await run('ip', ['link', 'del', 'br0']).catch(() => undefined)
-      await applyCuts([])
-      await rm(paths.nodes, { recursive: true, force: true })
+      unlist()
+      await Promise.all([
+        removeBridge(site),
+        // While this cluster is a spare, all cuts belong to the cluster in use.
+        !side && applyCuts([]),
+        ...[...nodes.values()].map((node) => rm(node.path(''), { recursive: true, force: true })),
+      ])
     },
   }
 }
@@ -131,7 +164,6 @@ async function prepareFolders(node: NamespaceNode): Promise<void> {
 async function installPrograms(): Promise<void> {
   await mkdir(paths.programs, { recursive: true })
   await mkdir(paths.learnerSockets, { recursive: true })
-  await mkdir(paths.sockets, { recursive: true })
   await linkPrograms(paths.binaries, '/opt/halab/kubernetes')
   for (const set of await readdir(paths.sets))
     await linkPrograms(`${paths.sets}/${set}`, `/opt/halab/sets/${set}`)

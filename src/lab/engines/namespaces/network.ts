@@ -4,12 +4,11 @@
  */
 import { HalabError } from '../../../lib/errors.ts'
 import type { NodeSummary } from '../../../wire/lab.ts'
-import { AGENT_ADDRESS } from '../../blueprint/facts.ts'
+import { AGENT_ADDRESS, NETWORK } from '../../blueprint/facts.ts'
 import { nsenter, run } from './command.ts'
+import type { Site } from './site.ts'
 
-export const BRIDGE = 'br0'
-
-/** The name of a node's link, which can have at most 15 bytes. */
+/** The name of a node's link, which can have at most 15 bytes. In this file, a node is named by its id on its site. */
 export const linkOf = (node: string) => `v-${node}`.slice(0, 15)
 /** The link that takes the place of the node's own link on the bridge while its packets are dropped or delayed. */
 export const detourOf = (node: string) => `d-${node}`.slice(0, 15)
@@ -26,20 +25,34 @@ export function macOf(address: string): string {
   return ['0a', '58', ...bytes].join(':')
 }
 
-export async function createBridge(): Promise<void> {
-  await run(
-    'ip',
-    ['-batch', '-'],
-    `link add ${BRIDGE} address ${macOf(AGENT_ADDRESS)} type bridge
-addr add ${AGENT_ADDRESS}/24 dev ${BRIDGE}
-link set ${BRIDGE} up
-`,
-  )
+export async function createBridge({ bridge, side }: Site): Promise<void> {
+  const commands = [
+    `link add ${bridge} address ${macOf(AGENT_ADDRESS)} type bridge`,
+    `addr add ${side ? `${side.address}/32` : `${AGENT_ADDRESS}/24`} dev ${bridge}`,
+    `link set ${bridge} up`,
+    ...(side
+      ? [
+          `route add ${NETWORK}.0/24 dev ${bridge} table ${side.table}`,
+          `rule add from ${side.address} table ${side.table}`,
+        ]
+      : []),
+  ]
+  await run('ip', ['-batch', '-'], commands.join('\n') + '\n')
+}
+
+export async function removeBridge({ bridge, side }: Site): Promise<void> {
+  const commands = [`link del ${bridge}`, ...(side ? [`rule del table ${side.table}`] : [])]
+  await run('ip', ['-force', '-batch', '-'], commands.join('\n') + '\n').catch(() => undefined)
+}
+
+/** Gives the agent its usual address on the bridge of a spare. The other bridge must be gone. */
+export function addAgentAddress({ bridge }: Site): Promise<string> {
+  return run('ip', ['addr', 'add', `${AGENT_ADDRESS}/24`, 'dev', bridge])
 }
 
 /** Cuts the agent off from all nodes. The bridge continues to forward packets between the nodes. */
-export function removeAgentAddress(): Promise<string> {
-  return run('ip', ['addr', 'del', `${AGENT_ADDRESS}/24`, 'dev', BRIDGE])
+export function removeAgentAddress({ bridge }: Site): Promise<string> {
+  return run('ip', ['addr', 'del', `${AGENT_ADDRESS}/24`, 'dev', bridge])
 }
 
 /**
@@ -64,14 +77,14 @@ const PING = 'echo 0 0 >/proc/sys/net/ipv4/ping_group_range\n'
 export async function connectNode(
   node: NodeSummary,
   pid: number,
-  options: { routes: readonly string[]; extra: readonly string[]; forwards: boolean },
+  options: { site: Site; routes: readonly string[]; extra: readonly string[]; forwards: boolean },
 ): Promise<void> {
-  const link = linkOf(node.name)
+  const link = linkOf(options.site.idOf(node.name))
   await run(
     'ip',
     ['-batch', '-'],
     `link add ${link} type veth peer name eth0 address ${macOf(node.address)} netns ${pid}
-link set ${link} master ${BRIDGE} up
+link set ${link} master ${options.site.bridge} up
 `,
   )
   const inside = [

@@ -43,6 +43,7 @@ import {
   trySignal,
 } from './proc.ts'
 import { createRelays, type Relays } from './relays/index.ts'
+import type { Site } from './site.ts'
 import { createStops } from './stops.ts'
 import { startTracked, type TrackedProcess } from './tracked-process.ts'
 import { usageOf } from './usage.ts'
@@ -52,6 +53,7 @@ import { type Place, ExecProcesses } from './exec-processes.ts'
 export interface NodeContext {
   readonly topology: Topology
   readonly io: EngineIo
+  readonly site: Site
   /** `ip route` arguments for reaching the Pods of the other nodes. */
   routes(of: NodeSummary): readonly string[]
   /** Drops all frames between two nodes until `reconnect` is called. */
@@ -93,6 +95,8 @@ export class NamespaceNode implements Node {
   readonly role: NodeSummary['role']
   readonly address: string
   readonly podCidr: string
+  /** Name of the node's link and folder. */
+  readonly #id: string
   readonly #context: NodeContext
   readonly #summary: NodeSummary
   readonly #processes = new Set<TrackedProcess>()
@@ -111,6 +115,7 @@ export class NamespaceNode implements Node {
     this.role = summary.role
     this.address = summary.address
     this.podCidr = podCidr(summary.address)
+    this.#id = context.site.idOf(summary.name)
     this.#context = context
   }
 
@@ -131,7 +136,7 @@ export class NamespaceNode implements Node {
   }
 
   path(inNode: string): string {
-    return paths.node(this.name) + inNode
+    return paths.node(this.#id) + inNode
   }
 
   async powerOn(): Promise<void> {
@@ -142,17 +147,18 @@ export class NamespaceNode implements Node {
   }
 
   async #boot(): Promise<void> {
-    const sandbox = await bootSandbox(this.#summary)
+    const sandbox = await bootSandbox(this.#summary, this.path(''))
     const routes = this.#context.routes(this.#summary)
     await connectNode(this.#summary, sandbox.pid, {
+      site: this.#context.site,
       routes,
       extra: extraAddresses(this.name, this.#context.topology),
       forwards: this.role !== 'workstation',
     })
-    if (this.#pulled) await setLink(this.name, 'down')
+    if (this.#pulled) await setLink(this.#id, 'down')
     this.#running = {
       sandbox,
-      relays: createRelays(sandbox.pid, `${paths.sockets}/${this.name}`),
+      relays: createRelays(sandbox.pid, `${this.#context.site.sockets}/${this.name}`),
       pods: createPodNetwork(sandbox.pid, this.podCidr),
       network: networkLook(
         (name, bytes) => readStart(`/proc/${sandbox.pid}/net/${name}`, bytes),
@@ -191,7 +197,7 @@ export class NamespaceNode implements Node {
       await running.sandbox.ended
       await Promise.all([...this.#processes].map((process) => process.exited))
       await running.degrader?.set([])
-      await removeLink(this.name)
+      await removeLink(this.#id)
     } finally {
       this.#running = undefined
       this.#poweringOff = false
@@ -247,21 +253,21 @@ export class NamespaceNode implements Node {
       return
     }
     this.#pulled = true
-    if (this.#running) await setLink(this.name, 'down')
+    if (this.#running) await setLink(this.#id, 'down')
   }
 
   async plug(options: { from?: readonly string[] } = {}): Promise<void> {
     await this.#context.reconnect(this.name, options.from ?? 'all')
     if (options.from) return
     this.#pulled = false
-    if (this.#running) await setLink(this.name, 'up')
+    if (this.#running) await setLink(this.#id, 'up')
   }
 
   async degrade(faults: readonly Degradation[]): Promise<void> {
     const { createDegrader } = await import('./degrade/index.ts')
     const running = this.#on()
     const others = layout(this.#context.topology).filter(({ name }) => name !== this.name)
-    await (running.degrader ??= createDegrader(this, others)).set(faults)
+    await (running.degrader ??= createDegrader(this, others, this.#context.site)).set(faults)
     this.#on().degraded = faults
   }
 

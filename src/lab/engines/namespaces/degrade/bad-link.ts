@@ -7,7 +7,8 @@
 import type { Degradation } from '../../../../wire/faults.ts'
 import type { NodeSummary } from '../../../../wire/lab.ts'
 import { run } from '../command.ts'
-import { BRIDGE, detourOf, lastByteOf, linkOf } from '../network.ts'
+import { detourOf, lastByteOf, linkOf } from '../network.ts'
+import type { Site } from '../site.ts'
 import { LIMITS, SYSCALLS } from './limits.ts'
 import { startPerl } from './perl-program.ts'
 
@@ -17,14 +18,18 @@ export interface BadLink extends AsyncDisposable {
 }
 
 /** `others`: all other nodes. The agent is not among them, so its own probes of the node are not affected. */
-export async function startBadLink(node: string, others: readonly NodeSummary[]): Promise<BadLink> {
-  const [link, detour] = [linkOf(node), detourOf(node)]
+export async function startBadLink(
+  node: string,
+  others: readonly NodeSummary[],
+  { bridge, idOf }: Site,
+): Promise<BadLink> {
+  const [link, detour] = [linkOf(idOf(node)), detourOf(idOf(node))]
   const tap = `t${detour.slice(1)}`
   const ip = (...commands: readonly string[]) =>
     run('ip', ['-force', '-batch', '-'], commands.join('\n') + '\n')
   // The node's link is gone if the node has lost its power, so errors are ignored.
   const restore = async (): Promise<void> => {
-    await ip(`link set ${link} master ${BRIDGE} arp on`, `link del ${detour}`).catch(
+    await ip(`link set ${link} master ${bridge} arp on`, `link del ${detour}`).catch(
       () => undefined,
     )
   }
@@ -48,7 +53,7 @@ export async function startBadLink(node: string, others: readonly NodeSummary[])
   const restored = program.exited.then(restore)
   const end = (): Promise<void> => program.kill().then(() => restored)
   undo.defer(end)
-  await ip(`link set ${link} nomaster arp off`, `link set ${detour} master ${BRIDGE}`)
+  await ip(`link set ${link} nomaster arp off`, `link set ${detour} master ${bridge}`)
   undo.move()
   return {
     set: (faults) => program.send(faults.flatMap((fault) => rulesOf(fault, others)).join(' ')),

@@ -1,6 +1,7 @@
 /** The degradations of one node that need a program: packet loss, latency, and a slow disk. */
 import type { Degradation } from '../../../../wire/faults.ts'
 import type { NodeSummary } from '../../../../wire/lab.ts'
+import type { Site } from '../site.ts'
 import { type BadLink, startBadLink } from './bad-link.ts'
 import { type NodeWithDisk, startSlowDisk } from './slow-disk.ts'
 
@@ -9,13 +10,17 @@ export interface Degrader {
   set(faults: readonly Degradation[]): Promise<void>
 }
 
-export function createDegrader(node: NodeWithDisk, others: readonly NodeSummary[]): Degrader {
+export function createDegrader(
+  node: NodeWithDisk,
+  others: readonly NodeSummary[],
+  site: Site,
+): Degrader {
   let link: BadLink | undefined
   let disk: { readonly ms: number; readonly slowed: AsyncDisposable } | undefined
   let turn: Promise<unknown> = Promise.resolve()
 
   async function setLink(faults: readonly Degradation[]): Promise<void> {
-    if (faults.length > 0) return (link ??= await startBadLink(node.name, others)).set(faults)
+    if (faults.length > 0) return (link ??= await startBadLink(node.name, others, site)).set(faults)
     await link?.[Symbol.asyncDispose]()
     link = undefined
   }
