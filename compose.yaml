@@ -23,6 +23,7 @@ services:
       HALAB_IDLE_MINUTES:
       HALAB_MAX_LABS:
       HALAB_PROXY_MODE:
+      HALAB_SPARE:
       TZ:
     healthcheck:
       test: [CMD, curl, -fsS, --noproxy, '*', 'http://127.0.0.1:${HALAB_PORT:-4321}/healthz']

@@ -10,6 +10,9 @@ const executablePath =
 /** Chromium does not start as root unless its own sandbox is turned off. */
 const args = process.getuid?.() === 0 ? ['--no-sandbox'] : []
 
+// A spare would take CPU from other tests. The workers and their servers inherit this.
+process.env['HALAB_SPARE'] = 'off'
+
 /** `halab test` names a folder for the report, and for what failed tests leave. */
 const results = process.env['HALAB_TEST_RESULTS']
 const flaky = flakyTitles()

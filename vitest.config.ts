@@ -3,6 +3,8 @@ import { flakyTitles } from './tools/test/flaky.ts'
 
 // Tests choose their own number of labs, whatever the machine. The workers of all projects inherit this.
 process.env['HALAB_MAX_LABS'] = '0'
+// A spare would take CPU from other tests. The tests of spares turn them on.
+process.env['HALAB_SPARE'] = 'off'
 
 /** `halab test` names a folder for the report. */
 const results = process.env['HALAB_TEST_RESULTS']

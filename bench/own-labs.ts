@@ -19,10 +19,12 @@ export interface OwnLabs extends AsyncDisposable {
 /** Largest output of a command. It is enough for an hour of evidence. */
 const BYTES_MAX = 256 << 20
 
-export async function ownLabs(): Promise<OwnLabs> {
+export async function ownLabs(settings: NodeJS.ProcessEnv = {}): Promise<OwnLabs> {
   const folder = await mkdtemp(join(tmpdir(), 'hb-'))
   const env = {
     ...process.env,
+    HALAB_SPARE: 'off',
+    ...settings,
     HALAB_RUNTIME: join(folder, 'run'),
     HALAB_STATE: join(folder, 'state'),
   }

@@ -35,6 +35,7 @@ export interface FakeLab {
   readonly evidence?: string
   /** The error that the lab reports because its disk refuses writes. Absent if the disk works. */
   readonly unwritten?: RunSummary['unwritten']
+  readonly offersNewSeed?: true
   /** The team that shares the lab. */
   readonly team?: RunSummary['team']
   /** Numbers of the lines of evidence on which the lab's verdicts are based. */
@@ -52,6 +53,7 @@ export async function openFakeLab(page: Page, link: string, lab: FakeLab): Promi
     engine: 'namespaces',
     seed: 1,
     ...(lab.team && { team: lab.team }),
+    ...(lab.offersNewSeed && { offersNewSeed: true }),
     state: 'ready',
     startedAt: '2026-01-01T12:00:00Z',
     ms: { usable: 6_000, ready: 8_000 },

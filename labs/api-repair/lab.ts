@@ -17,6 +17,7 @@ export const lab = defineLab({
   title: 'Three servers, three faults',
   module: 'api-server',
   minutes: 30,
+  drawsFailure: true,
   topology: { controlPlanes: 3, workers: 1, etcd: 'stacked', balancers: 1 },
   setup: breakEachInItsWay,
   engines: ['namespaces', 'kind'],

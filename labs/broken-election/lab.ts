@@ -8,6 +8,7 @@ export const lab = defineLab({
   title: 'Broken elections',
   module: 'leader-election',
   minutes: 30,
+  drawsFailure: true,
   topology: { controlPlanes: 3, workers: 1, etcd: 'stacked', balancers: 1 },
   setup: async (setup: SetupContext) => {
     await setup.apply('web.yaml')

@@ -12,6 +12,7 @@ export const lab = defineLab({
   title: 'Customers cannot pay',
   module: 'incidents',
   minutes: 25,
+  drawsFailure: true,
   topology: { controlPlanes: 1, workers: 3, etcd: 'stacked', balancers: 1 },
   timers: { nodeMonitorGraceSeconds: NODE_GRACE_SECONDS },
   addons: ['kube-proxy'],

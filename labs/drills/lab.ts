@@ -10,6 +10,7 @@ export const lab = defineLab({
   title: 'Six drills',
   module: 'production',
   minutes: 45,
+  drawsFailure: true,
   topology: { controlPlanes: 3, workers: 2, etcd: 'stacked', balancers: 2 },
   // A lost worker is noticed after 20 s instead of 50 s, so that the learner does not have to wait so long.
   timers: { nodeMonitorGraceSeconds: 20 },

@@ -40,6 +40,7 @@ export const lab = defineLab({
   title: 'Game day',
   module: 'production',
   minutes: 30 + FULL_MINUTES,
+  drawsFailure: true,
   topology: { controlPlanes: 3, workers: 2, etcd: 'stacked', balancers: 2 },
   addons: ['kube-proxy'],
   probes: [{ name: 'web', url: 'http://lb/', everyMs: 200 }],

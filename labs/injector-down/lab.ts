@@ -6,6 +6,7 @@ export const lab = defineLab({
   title: 'No injector, no Pods',
   module: 'linkerd',
   minutes: 20,
+  drawsFailure: true,
   topology: { controlPlanes: 1, workers: 3, etcd: 'stacked', balancers: 1 },
   addons: ['linkerd-ha'],
   watch: ['workloads', 'pdbs', 'webhooks'],

@@ -10,6 +10,7 @@ export const lab = defineLab({
   title: 'kubectl hangs',
   module: 'incidents',
   minutes: 25,
+  drawsFailure: true,
   topology: { controlPlanes: 3, workers: 2, etcd: 'stacked', balancers: 1 },
   timers: { apiServerSeats: SEATS },
   recorder: { latency: true },

@@ -24,6 +24,7 @@ export const lab = defineLab({
   title: 'Nothing saves',
   module: 'incidents',
   minutes: 20,
+  drawsFailure: true,
   topology: { controlPlanes: 3, workers: 2, etcd: 'stacked', balancers: 1 },
   timers: { nodeMonitorGraceSeconds: NODE_GRACE_SECONDS },
   addons: ['kube-proxy'],

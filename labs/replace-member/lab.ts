@@ -16,6 +16,7 @@ export const lab = defineLab({
   title: 'Replace a dead member',
   module: 'etcd',
   minutes: 25,
+  drawsFailure: true,
   topology: { controlPlanes: 3, workers: 1, etcd: 'stacked', balancers: 1 },
   setup: loseDisk,
   engines: ['namespaces', 'kind'],

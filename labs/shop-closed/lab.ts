@@ -11,6 +11,7 @@ export const lab = defineLab({
   title: 'The shop is closed',
   module: 'incidents',
   minutes: 30,
+  drawsFailure: true,
   topology: { controlPlanes: 1, workers: 2, etcd: 'stacked', balancers: 1 },
   timers: { nodeMonitorGraceSeconds: NODE_GRACE_SECONDS },
   addons: ['dns'],

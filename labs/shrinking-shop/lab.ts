@@ -10,6 +10,7 @@ export const lab = defineLab({
   title: 'The shrinking shop',
   module: 'incidents',
   minutes: 25,
+  drawsFailure: true,
   topology: { controlPlanes: 1, workers: 2, etcd: 'stacked', balancers: 1 },
   addons: ['kube-proxy'],
   probes: PARTS.map((name) => ({ name, url: `http://lb/${name}`, everyMs: 500 })),

@@ -9,6 +9,7 @@ export const lab = defineLab({
   title: 'Slow motion',
   module: 'incidents',
   minutes: 30,
+  drawsFailure: true,
   topology: { controlPlanes: 3, workers: 1, etcd: 'stacked', balancers: 1 },
   recorder: { latency: true, reconnects: true },
   setup,

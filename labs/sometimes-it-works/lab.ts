@@ -28,6 +28,7 @@ export const lab = defineLab({
   title: 'Sometimes it works',
   module: 'incidents',
   minutes: 30,
+  drawsFailure: true,
   topology: { controlPlanes: 3, workers: 1, etcd: 'external', balancers: 1 },
   async setup({ exec }) {
     await exec('workstation', ['kubectl', 'create', 'namespace', 'orders'])

@@ -111,6 +111,14 @@ test('runs: requests reach the agent with a checked body, and faults are sent as
   ])
 })
 
+test('a reset can ask for a new seed, but cannot name one', async () => {
+  fixture.agent.asked.length = 0
+  await post('/api/runs/tour-abcd/reset', { newSeed: true })
+  expect((await post('/api/runs/tour-abcd/reset', { seed: 7 })).status).toBe(400)
+  expect((await post('/api/runs/tour-abcd/pause', { newSeed: true })).status).toBe(400)
+  expect(fixture.agent.asked).toEqual(['POST /v1/reset {"newSeed":true}'])
+})
+
 test('an agent’s refusal is passed on with its code and hint', async () => {
   const { status, json } = await post('/api/runs/tour-abcd/reset')
   expect([status, json.error]).toEqual([

@@ -39,6 +39,7 @@ export const QUESTION = z.strictObject({
   given: z.array(z.string().max(500)).max(30),
   right: z.boolean(),
 })
+export const RESET = z.strictObject({ newSeed: z.boolean().optional() }).optional()
 export const EMPTY = z.strictObject({}).optional()
 export const EVIDENCE_QUERY = z.strictObject({
   kind: z

@@ -5,6 +5,7 @@
  *   GET  /v1/run                       RunSummary
  *   GET  /v1/results                   Results (no attempt is counted); with `?glance`, a lab at rest stays at rest
  *   GET  /v1/at-rest?glance            true if the lab is probed at the slow rate
+ *   GET  /v1/spare?glance              SpareState
  *   POST /v1/check     CheckRequest    Results (counts an attempt for each task named, or all)
  *   POST /v1/grade                     Results (grades all tasks now, and counts no attempt)
  *   POST /v1/tasks/ID/hint             Hint
@@ -13,7 +14,8 @@
  *   POST /v1/start     {words}         StartReceipt; starts what the lab's director waits for
  *   GET  /v1/evidence?follow=1&kind=K&from=N&last=N   application/x-ndjson, one Evidence per line; see `firstLineOf`
  *   POST /v1/pause     {by?: 'class'}  {name, state}; `by` is set if the learner's class is over
- *   POST /v1/resume · /v1/reset · /v1/end                 {name, state}
+ *   POST /v1/reset     ResetRequest    {name, state}
+ *   POST /v1/resume · /v1/end          {name, state}
  *   POST /v1/claim                     RunSummary; gives a lab of a pool to the caller, and resumes it
  *   POST /v1/exam      {endsAt}        RunSummary; from now on, only the client `relay` gets verdicts
  *   POST /v1/cut                       {name, state}; cuts the agent off from the lab until a reset (author gate)
@@ -40,6 +42,14 @@ import type { RunSummary } from './lab.ts'
 import type { Results } from './results.ts'
 import type { MapState } from './state.ts'
 import type { TerminalSize } from './terminal.ts'
+
+export interface ResetRequest {
+  /** Whether the lab draws its random choices again. */
+  readonly newSeed?: boolean
+}
+
+/** The state of the cluster that a lab keeps for its next reset. */
+export type SpareState = 'none' | 'booting' | 'ready'
 
 export interface CheckRequest {
   readonly tasks?: readonly string[]

@@ -95,6 +95,8 @@ export interface RunSummary {
   readonly exam?: { readonly endsAt: string | null }
   /** Set if a command runs scripts in the lab, as `halab grade` does. Its score is not part of anybody's progress. */
   readonly unattended?: true
+  /** Set if the lab draws its failure from the seed, and a reset may change the seed. */
+  readonly offersNewSeed?: true
   /** Set if a team shares the lab. The server adds this for pages; the lab itself knows no names. */
   readonly team?: TeamSummary
   /** Set if a server started the lab in advance. It has no user until it is claimed. */

@@ -18,6 +18,7 @@
  *   GET    /api/runs/NAME · …/results · …/evidence · …/terminals
  *   POST   /api/runs/NAME/check · faults · pause · resume · reset · end · terminals
  *                                          For a paused lab, resume and reset can answer `lab-queued` and `no-cpu`
+ *                                          reset takes a ResetRequest; a learner of a class gets no new seed
  *   POST   /api/runs/NAME/tasks/ID/hint · answer
  *   POST   /api/runs/NAME/terminals/ID/tickets   {ticket}
  *   POST   /api/runs/NAME/terminals/ID/close     TerminalSummary[]

@@ -111,6 +111,7 @@ async function ownFolders(folder: string): Promise<NodeJS.ProcessEnv> {
     HALAB_RUNTIME: runtime,
     // The runner limits the number of labs. halab's own limit would make tests wait for each other.
     HALAB_MAX_LABS: '0',
+    HALAB_SPARE: 'off',
     TMPDIR: folder,
     ASTRO_TELEMETRY_DISABLED: '1',
   }

@@ -53,6 +53,8 @@ export interface LabSpec {
      */
     readonly reconnects?: boolean
   }
+  /** Set if the seed decides what fails. The page then offers a reset with a new seed. */
+  readonly drawsFailure?: boolean
   readonly setup: (context: SetupContext) => Promise<void>
   /**
    * What the lab does while the learner works in it. It starts when the lab is ready, and again after each reset. If it

@@ -101,6 +101,7 @@ const lab = object({
     latency: z.boolean().optional(),
     reconnects: z.boolean().optional(),
   }).optional(),
+  drawsFailure: z.boolean().optional(),
   setup: z.custom<LabSpec['setup']>((value) => typeof value === 'function', 'must be a function'),
   direct: z
     .custom<NonNullable<LabSpec['direct']>>(

@@ -58,7 +58,14 @@ export function recordTape(
   })
 
   return {
-    context: { ...live, query, now: () => nowMs },
+    context: {
+      ...live,
+      query,
+      now: () => nowMs,
+      get seed() {
+        return live.seed
+      },
+    },
     see(line) {
       if (line.epoch !== epoch) {
         epoch = line.epoch

@@ -1,4 +1,5 @@
-import type { EngineIo } from '../engines/types.ts'
+import type { EngineIo, ProcessEvent } from '../engines/types.ts'
+import type { Observation } from '../../wire/evidence.ts'
 import type { NodeName } from '../../wire/lab.ts'
 import type { EvidenceLog } from './evidence-log.ts'
 
@@ -15,23 +16,29 @@ interface EngineIoOptions {
   powerOn(node: NodeName): void
 }
 
+export function processLine(seen: ProcessEvent): Observation {
+  const { node, component, pid, event, code, signal, by } = seen
+  return {
+    kind: 'process',
+    node,
+    component,
+    pid,
+    event,
+    ...(typeof code === 'number' && { code }),
+    ...(signal && { signal }),
+    ...(by && { by }),
+  }
+}
+
 /** Records what an engine reports about its nodes as evidence. */
 export function engineIo(options: EngineIoOptions): EngineIo {
   const { log, reach, isBooted, isAtRest, ranOutOfMemory, powerOn } = options
   return {
     stage: reach,
     isAtRest,
-    process({ node, component, pid, event, code, signal, by }) {
-      log.append({
-        kind: 'process',
-        node,
-        component,
-        pid,
-        event,
-        ...(typeof code === 'number' && { code }),
-        ...(signal && { signal }),
-        ...(by && { by }),
-      })
+    process(event) {
+      const { node, component, signal, by } = event
+      log.append(processLine(event))
       if (signal !== 'SIGKILL' || by || !ranOutOfMemory()) return
       const text = `Memory ran out, so the kernel killed ${component} on ${node}. End other labs, or give the machine or its container more memory`
       log.append({ kind: 'note', topic: 'out-of-memory', text })

@@ -24,6 +24,9 @@ import { pauseCluster, type PausedCluster } from './pause-cluster.ts'
 import { type Recorder, type RecorderOptions, startRecorder } from './recorder/index.ts'
 import { createRootPower } from './root-power.ts'
 import { setupContext, type SetupLab } from './setup-context.ts'
+import type { ClusterOwner, Spare } from './spare/boot-spare.ts'
+import { SPARE_LIMITS } from './spare/limits.ts'
+import { isObserved } from './spare/observed.ts'
 import type { Status } from './status.ts'
 import { storageOf } from './storage/index.ts'
 
@@ -69,16 +72,17 @@ export class Epoch implements AsyncDisposable {
   }
 
   /** Takes the lab from `booting` to `ready`. A failure is not thrown, but becomes the lab's state. */
-  async boot(files: FilesMaker): Promise<void> {
+  async boot(from: FilesMaker | Spare): Promise<void> {
     const { signal } = this
     const { spec, terminals } = this.#lab
     const { folder, status } = this.#shared
     try {
-      this.#booting = this.#bootCluster(files)
+      const isSpare = 'adopt' in from
+      this.#booting = isSpare ? from.adopt(this.#owner()) : this.#bootCluster(from)
       const booted = await this.#booting
       signal.throwIfAborted()
       this.booted = booted
-      await untilUsable(booted, signal)
+      if (!isSpare) await untilUsable(booted, signal)
       // Reopen terminals before the state is published, because a page that finds no terminal opens one.
       await terminals.reopen()
       signal.throwIfAborted()
@@ -88,7 +92,8 @@ export class Epoch implements AsyncDisposable {
       this.recorder = this.#startRecorder(booted)
       const { addons = [], topology } = spec
       const stage = (name: string) => status.reach(name)
-      await completeBoot({ booted, addons, labFolder: folder, signal, stage }, topology)
+      if (isSpare) await this.#untilObserved(this.recorder)
+      else await completeBoot({ booted, addons, labFolder: folder, signal, stage }, topology)
       this.#setup.fromMs = Date.now()
       await spec.setup(this.#actions(booted, 'setup'))
       this.#setup.toMs = Date.now()
@@ -103,8 +108,16 @@ export class Epoch implements AsyncDisposable {
     }
   }
 
-  #bootCluster(files: FilesMaker): Promise<BootedCluster> {
-    const { run, spec, log } = this.#lab
+  /** A spare is complete at once. But graders would take what the recorder sees only after `ready` for a change. */
+  async #untilObserved(recorder: Recorder): Promise<void> {
+    const waiting = { signal: this.signal, everyMs: SPARE_LIMITS.observedPollMs }
+    this.#shared.status.reach('spare')
+    await until('the recorder', async () => isObserved(recorder, this.#lab.map()), waiting)
+    this.#shared.status.reach('setup')
+  }
+
+  #owner(): ClusterOwner {
+    const { log } = this.#lab
     const rootPower = createRootPower(this.#lab, this.signal)
     const io = engineIo({
       log,
@@ -114,9 +127,14 @@ export class Epoch implements AsyncDisposable {
       ranOutOfMemory: watchOomKills(this.signal),
       powerOn: (node) => void rootPower.endReboot(node),
     })
+    return { io, changePower: rootPower.change }
+  }
+
+  #bootCluster(files: FilesMaker): Promise<BootedCluster> {
+    const { run, spec } = this.#lab
     const { name: lab, gogc, proxyMode: forcedMode } = run
-    const request = { ...requestFor(spec), lab, gogc, forcedMode, files, io }
-    return booterOf(run.engine).boot({ ...request, changePower: rootPower.change }, this.signal)
+    const request = { ...requestFor(spec), lab, gogc, forcedMode, files }
+    return booterOf(run.engine).boot({ ...request, ...this.#owner() }, this.signal)
   }
 
   #startRecorder(booted: BootedCluster): Recorder {
@@ -153,9 +171,9 @@ export class Epoch implements AsyncDisposable {
 
   #actions(booted: BootedCluster, by: 'setup' | 'schedule'): SetupContext {
     const { signal } = this
-    const { run, spec, log } = this.#lab
+    const { seed, spec, log } = this.#lab
     const lab: SetupLab = {
-      run,
+      run: { seed },
       spec,
       log,
       inject: this.inject,

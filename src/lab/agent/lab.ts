@@ -3,7 +3,13 @@ import type { RunFile } from '../engines/runs.ts'
 import type { Node } from '../engines/types.ts'
 import type { GradingSession, History, LabSpec } from '../../grading/index.ts'
 import type { TapeRecorder } from '../../grading/tape/record.ts'
-import type { AgentEvent, FaultReceipt, FaultRequest } from '../../wire/agent-api.ts'
+import type {
+  AgentEvent,
+  FaultReceipt,
+  FaultRequest,
+  ResetRequest,
+  SpareState,
+} from '../../wire/agent-api.ts'
 import type { FromSeat } from '../../wire/evidence.ts'
 import type { RunSummary } from '../../wire/lab.ts'
 import type { MapState } from '../../wire/state.ts'
@@ -18,6 +24,9 @@ import type { Terminals } from './terminals.ts'
 export interface Lab {
   readonly run: RunFile
   readonly spec: LabSpec
+  /** The seed of the present epoch. `run.seed` is that of the first. */
+  readonly seed: number
+  readonly spare: SpareState
   readonly log: EvidenceLog
   readonly history: History
   readonly exam: Exam
@@ -56,10 +65,10 @@ export interface Lab {
    */
   readonly pool: PrewarmedState | undefined
   /**
-   * Returns the lab to its start state, but keeps its name, seed, attempts and hints. Resolves once the lab has started
-   * to boot.
+   * Returns the lab to its start state, but keeps its name, attempts and hints, and usually its seed. Resolves once the
+   * lab has started to boot, or has switched to its spare. Throws `seed-not-offered`.
    */
-  reset(seat?: number): Promise<void>
+  reset(request: ResetRequest & FromSeat): Promise<void>
   /** Cuts the agent's own connections into the lab until the next reset. */
   cutLinks(): Promise<void>
   end(): Promise<void>

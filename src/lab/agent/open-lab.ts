@@ -31,7 +31,9 @@ export async function openLab(run: RunFile & { lab: string }, files: FilesMaker)
     history: lab.history,
     spec,
     topology: spec.topology,
-    seed: run.seed,
+    get seed() {
+      return lab.seed
+    },
     startedAt: run.startedAt,
     query: lab.query,
     now: () => Math.round(clock.now()),

@@ -141,7 +141,7 @@ test.each(['before the power-off', 'before the power-on'])(
 
 test('a reboot in the middle of a reset starts no machine, because the reset does that', async () => {
   const machine = shutDown(0)
-  const reset = lab.reset()
+  const reset = lab.reset({})
   machine.io.rebooted('cp-2')
   await reset
   await isReady()

@@ -8,7 +8,13 @@ import { HalabError } from '../../lib/errors.ts'
 import { createHistory } from '../../grading/index.ts'
 import type { GradingSession, History, LabSpec, LiveQuery } from '../../grading/index.ts'
 import type { TapeRecorder } from '../../grading/tape/record.ts'
-import type { AgentEvent, FaultReceipt, FaultRequest } from '../../wire/agent-api.ts'
+import type {
+  AgentEvent,
+  FaultReceipt,
+  FaultRequest,
+  ResetRequest,
+  SpareState,
+} from '../../wire/agent-api.ts'
 import type { Evidence, FromSeat, LabState } from '../../wire/evidence.ts'
 import { REPAIRS } from '../../wire/faults.ts'
 import type { NodeSummary, RunSummary } from '../../wire/lab.ts'
@@ -27,11 +33,14 @@ import { createLabEvents, type LabEvents } from './lab-events.ts'
 import type { Lab } from './lab.ts'
 import { LIMITS } from './limits.ts'
 import { liveQuery } from './live-query.ts'
+import { nextSeed, whySeedIsFixed } from './new-seed.ts'
 import { createNotice, type Notice } from './notice.ts'
 import { createPace } from './pace/pace.ts'
 import { createPauser, type LabPauser, type PauseReason } from './pause-resume.ts'
 import { createPresence } from './presence.ts'
 import { createPrewarmedState, type PrewarmedState } from './prewarmed.ts'
+import type { Spares } from './spare/index.ts'
+import { sparesOf } from './spare/of-lab.ts'
 import { createStatus, type Status } from './status.ts'
 import { createTerminals, type Terminals } from './terminals.ts'
 import { createUnwritten } from './unwritten.ts'
@@ -56,6 +65,7 @@ export class RunningLab implements Lab {
   readonly terminals: Terminals
   readonly presence = createPresence(undefined, () => void this.#pace.wake())
   readonly pool: PrewarmedState | undefined
+  seed: number
   grading!: GradingSession
   tape: TapeRecorder | undefined
   readonly #folder: string
@@ -71,6 +81,7 @@ export class RunningLab implements Lab {
   readonly #notice: Notice
   readonly #status: Status
   readonly #pauser: LabPauser
+  readonly #spares: Spares | undefined
   #epoch: Epoch
   /** Settles when the last power change, pause, reset or fault is over. The next change waits for this promise. */
   #turn: Promise<unknown> = Promise.resolve()
@@ -78,6 +89,7 @@ export class RunningLab implements Lab {
   constructor({ run, spec, folder, clock, log, nodes }: Parts) {
     this.run = run
     this.spec = spec
+    this.seed = run.seed
     this.log = log
     this.#clock = clock
     this.#nodes = nodes
@@ -107,6 +119,7 @@ export class RunningLab implements Lab {
       run,
       nodes,
       clock,
+      seed: () => this.seed,
       record: (observation) => void log.append(observation),
       more: () => ({
         unwritten: this.#unwritten.now,
@@ -114,6 +127,7 @@ export class RunningLab implements Lab {
         ...(this.#epoch.direction?.covered && { covered: this.#epoch.direction.covered }),
         ...(this.exam.covered && { covered: this.exam.covered }),
         ...(this.exam.summary && { exam: this.exam.summary }),
+        ...(spec.drawsFailure && !whySeedIsFixed(run) && { offersNewSeed: true }),
         ...(this.#pauser.paused && { paused: this.#pauser.paused }),
         ...(this.pool && { pool: this.pool.summary }),
       }),
@@ -128,6 +142,10 @@ export class RunningLab implements Lab {
     this.terminals.onChange(() => {
       this.#events.publish({ type: 'terminals', terminals: this.terminals.list() })
     })
+    const isCalm = () =>
+      this.#status.state === 'ready' && !isBusy({ ...this.#idleness(), attached: 0 })
+    const memoryBytes = () => this.#status.memoryBytes
+    this.#spares = sparesOf({ run, spec, folder, clock, isCalm, memoryBytes }, this.#over.signal)
     log.follow((line) => this.#see(line))
   }
 
@@ -184,6 +202,10 @@ export class RunningLab implements Lab {
 
   get booted(): BootedCluster | undefined {
     return this.#epoch.booted
+  }
+
+  get spare(): SpareState {
+    return this.#spares?.state ?? 'none'
   }
 
   async start(words: readonly string[], seat?: number): Promise<string> {
@@ -247,22 +269,26 @@ export class RunningLab implements Lab {
     }
   }
 
-  async reset(seat?: number): Promise<void> {
+  async reset({ newSeed, seat }: ResetRequest & FromSeat): Promise<void> {
     await this.#inTurn(async () => {
+      const seed = newSeed ? nextSeed(this.run, this.seed) : this.seed
       // Keep the machines for the next boot only if the lab was healthy. Otherwise, the engine creates new ones.
       const { state } = this.#status
       if (state === 'ready' || state === 'paused') this.booted?.cluster.keepForRestart?.()
       this.#tellLastResults()
       this.#status.to('resetting', { ...(seat && { seat }) })
-      const files = beginFiles()
-      await this.#epoch[Symbol.asyncDispose]()
+      const [from] = await Promise.all([
+        Promise.resolve(this.#spares?.take()).then((spare) => spare ?? beginFiles()),
+        this.#epoch[Symbol.asyncDispose](),
+      ])
+      this.seed = seed
       this.log.nextEpoch()
       this.#epoch = this.#newEpoch()
       this.#status.forget()
       this.#events.reset()
       this.#status.to('booting')
       this.#events.publishResults(this.grading.results())
-      void this.#epoch.boot(files)
+      void this.#epoch.boot(from)
     })
   }
 
@@ -298,6 +324,7 @@ export class RunningLab implements Lab {
     if (line.kind === 'answer' && this.exam.summary)
       this.#events.publish({ type: 'results', results: this.grading.results() })
     this.#pace.see(line)
+    this.#spares?.see(line)
   }
 
   async #grade(): Promise<void> {
@@ -330,7 +357,7 @@ export class RunningLab implements Lab {
   }
 
   #inTurn<T>(work: () => Promise<T>): Promise<T> {
-    const turn = this.#turn.then(work)
+    const turn = this.#turn.then(() => this.#spares?.giveWay()).then(work)
     this.#turn = turn.catch(() => undefined)
     return turn
   }

@@ -10,9 +10,13 @@ export interface StatusParts {
   readonly run: RunFile & { lab: string }
   readonly nodes: readonly NodeSummary[]
   readonly clock: LabClock
+  seed(): number
   record(observation: Observation): void
   /** Fields of the lab's summary that other parts of the agent provide. */
-  more(): Pick<RunSummary, 'covered' | 'exam' | 'notice' | 'paused' | 'pool' | 'unwritten'>
+  more(): Pick<
+    RunSummary,
+    'covered' | 'exam' | 'notice' | 'offersNewSeed' | 'paused' | 'pool' | 'unwritten'
+  >
   /** Memory that the lab's nodes use, in bytes; undefined while there are none. */
   measure(): Promise<number> | undefined
   /** Whether the lab is at rest, so that its memory hardly changes. */
@@ -33,6 +37,8 @@ export interface Status {
   fail(cause: unknown): void
   /** Called when a new epoch starts: discards the times and the error of the last one. */
   forget(): void
+  /** The memory that was measured last. Unlike `summary`, this never causes a measurement. */
+  readonly memoryBytes: number | null
   tell(): void
   summary(): RunSummary
 }
@@ -67,7 +73,7 @@ export function createStatus(parts: StatusParts): Status {
     name: run.name,
     lab: run.lab,
     engine: run.engine,
-    seed: run.seed,
+    seed: parts.seed(),
     state,
     startedAt: run.startedAt,
     ms,
@@ -92,6 +98,9 @@ export function createStatus(parts: StatusParts): Status {
   return {
     get state() {
       return state
+    },
+    get memoryBytes() {
+      return memory
     },
     to,
     reach(next) {

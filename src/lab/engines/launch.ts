@@ -18,6 +18,7 @@ import { requireRoom } from './machine.ts'
 import { startInCluster } from './pods/launch.ts'
 import { prepareLabs } from './prepare.ts'
 import { listRuns, type RunFile } from './runs.ts'
+import { spareSetting } from './spare-setting.ts'
 import { startAgent } from './start-agent.ts'
 
 export interface LaunchRequest {
@@ -61,6 +62,7 @@ export async function launchRun(
   const idleMinutes = idleMinutesFrom(process.env['HALAB_IDLE_MINUTES'])
   const gogc = gogcFrom(process.env['HALAB_GOGC'])
   const proxyMode = forcedProxyMode()
+  const spare = spareSetting(process.env['HALAB_SPARE'], request)
   await requireRoom(engine)
   if (engine !== 'pods') await resolveSets(setsToInstall(request.programs, engine), { signal })
   if (engine === 'kind') await ensureKind(signal)
@@ -88,6 +90,7 @@ export async function launchRun(
     ...(request.pool && { pool: true }),
     ...(request.unattended && { unattended: true }),
     ...(request.inClass && { inClass: true }),
+    ...(spare && { spare }),
     ...((request.tape || process.env['HALAB_TAPE'] === '1') && { tape: true }),
   }
   return engine === 'pods' ? startInCluster(run, request.onStep, signal) : startAgent(run, signal)

@@ -13,6 +13,7 @@ import { requireOwnFolder } from './own-folder.ts'
 import type { ClusterPlace } from './pods/place.ts'
 import { wakeRelay } from './pods/wake-relay.ts'
 import { accepts } from './socket-accepts.ts'
+import type { SpareSetting } from './spare-setting.ts'
 import type { ProgramSet, ProxyMode } from '../../wire/addons.ts'
 import { agentClient, type AgentClient, type ClientName } from '../../wire/agent-client.ts'
 import type { RunSummary } from '../../wire/lab.ts'
@@ -51,6 +52,8 @@ export interface RunFile {
   readonly inClass?: true
   /** Set if a command runs scripts in the lab, and no person works in it. */
   readonly unattended?: true
+  /** Set if the agent may keep a spare cluster for the next reset. */
+  readonly spare?: SpareSetting
   /** Set if the agent writes a tape, from which the run can be graded again. */
   readonly tape?: true
   /** Both are set if the lab runs in a cluster, and the relay serves it here. `archive` is the folder for its copy. */

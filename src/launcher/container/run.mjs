@@ -12,7 +12,7 @@ import { CONTAINER, INSIDE } from './start.mjs'
 
 /** The user's variables that also hold in the container. Folders are missing, because the container has its own. */
 const PASSED =
-  /^(HALAB_(GOGC|IDLE_MINUTES|LTI_MAX_CLASSES|MAX_LABS|MIRROR_\w+|PROXY_MODE|PUBLIC_ORIGIN)|(NO|FORCE)_COLOR|(GITHUB_)?CODESPACE\w*|(https?|no)_proxy|(HTTPS?|NO)_PROXY)$/
+  /^(HALAB_(GOGC|IDLE_MINUTES|LTI_MAX_CLASSES|MAX_LABS|MIRROR_\w+|PROXY_MODE|PUBLIC_ORIGIN|SPARE)|(NO|FORCE)_COLOR|(GITHUB_)?CODESPACE\w*|(https?|no)_proxy|(HTTPS?|NO)_PROXY)$/
 
 /** The copy of the user's certificate authorities, with which a class or a proxy may be trusted. */
 const AUTHORITIES = 'authorities.pem'

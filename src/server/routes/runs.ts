@@ -14,7 +14,18 @@ import type { ShownRun } from '../../wire/server-api.ts'
 import type { ServerContext } from '../context.ts'
 import { ALLOW } from '../people/access.ts'
 import { reachIn, visitorOf } from '../people/visitors.ts'
-import { ANSWER, check, CHECK, EMPTY, EVIDENCE_QUERY, FAULT, ID, RUN, TERMINAL } from '../input.ts'
+import {
+  ANSWER,
+  check,
+  CHECK,
+  EMPTY,
+  EVIDENCE_QUERY,
+  FAULT,
+  ID,
+  RESET,
+  RUN,
+  TERMINAL,
+} from '../input.ts'
 
 const ACTIONS = ['pause', 'resume', 'reset', 'end'] as const
 
@@ -70,8 +81,12 @@ export function runRoutes(app: FastifyInstance, context: ServerContext): void {
 
   for (const action of ACTIONS)
     app.post(`/api/runs/:name/${action}`, ALLOW['lab-owner'], async (request) => {
-      check(EMPTY, request.body)
+      const { newSeed } = check(action === 'reset' ? RESET : EMPTY, request.body) ?? {}
       const name = param(request, 'name', RUN)
+      if (newSeed && visitorOf(request).person.role === 'learner')
+        throw new HalabError('seed-not-offered', 'In a class, a lab keeps its seed', {
+          hint: 'Reset the lab without a new seed.',
+        })
       if (action === 'end' && (await homework.endAttempt(visitorOf(request).person, name)))
         return { name, state: 'ended' }
       if (CONTINUES.has(action)) {
@@ -79,7 +94,7 @@ export function runRoutes(app: FastifyInstance, context: ServerContext): void {
         classLabs.requireTime(person)
         await classLabs.admit(name, person)
       }
-      return (await agentOf(request)).post(`/v1/${action}`)
+      return (await agentOf(request)).post(`/v1/${action}`, newSeed ? { newSeed } : {})
     })
 
   app.post('/api/runs/:name/terminals', ALLOW['lab-owner'], async (request) => {

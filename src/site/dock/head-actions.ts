@@ -11,6 +11,8 @@ export function headActions(parent: HTMLElement): (state: LabState) => void {
   const pause = button('Pause', 'btn', () => {
     void (labState().run?.state === 'paused' ? resumeLab() : pauseLab())
   })
+  const newSeed = button('Reset with a new seed', 'btn', () => void resetLab({ newSeed: true }))
+  newSeed.title = 'The lab draws its failure again'
   const reset = confirmButton({
     label: 'Reset',
     question: () =>
@@ -19,7 +21,8 @@ export function headActions(parent: HTMLElement): (state: LabState) => void {
         : 'Back to the start state?',
     yes: 'Reset lab',
     className: 'btn',
-    action: resetLab,
+    action: () => resetLab(),
+    other: newSeed,
   })
   const end = confirmButton({
     label: 'End lab',
@@ -45,6 +48,7 @@ export function headActions(parent: HTMLElement): (state: LabState) => void {
       run?.state === 'ready' || run?.state === 'usable' || (run?.state === 'paused' && !isWaking)
     setText(pause, run?.state === 'paused' ? 'Resume' : 'Pause')
     pause.hidden = reset.hidden = isGuest || !settled
+    newSeed.hidden = !run?.offersNewSeed || person?.role === 'learner'
     end.hidden = run === null || isGuest
     if (run?.exam) reset.hidden = debriefing.hidden = true
   }

@@ -10,6 +10,8 @@ interface Confirm {
   readonly no?: string
   readonly className: string
   readonly action: () => Promise<void>
+  /** A second way to confirm. The caller shows and hides this button; pressing it closes the question. */
+  readonly other?: HTMLElement
 }
 
 export function confirmButton(confirm: Confirm): HTMLElement {
@@ -24,6 +26,8 @@ export function confirmButton(confirm: Confirm): HTMLElement {
   const panel = el('span', { class: 'confirm-panel' }, words, accept, refuse)
   const root = el('span', { class: 'confirm' }, ask, panel)
   panel.hidden = true
+  confirm.other?.addEventListener('click', () => setOpen(false))
+  if (confirm.other) accept.after(confirm.other)
 
   function setOpen(open: boolean) {
     const had = root.contains(document.activeElement)

@@ -1,6 +1,11 @@
 /** The reader's actions on the lab. Each one sends a request to the server and writes the answer to the store. */
 import { type ErrorBody, HalabError, isHalabError } from '../../lib/errors.ts'
-import type { FaultReceipt, FaultRequest, TerminalSummary } from '../../wire/agent-api.ts'
+import type {
+  FaultReceipt,
+  FaultRequest,
+  ResetRequest,
+  TerminalSummary,
+} from '../../wire/agent-api.ts'
 import type { FaultName } from '../../wire/evidence.ts'
 import type { RunSummary } from '../../wire/lab.ts'
 import type { Hint, Results, TaskResult } from '../../wire/results.ts'
@@ -222,7 +227,7 @@ async function wake(awayMs: number) {
   if (error && error.code !== 'not-paused') update({ error, woken: null })
 }
 
-export const resetLab = () => onRun('reset')
+export const resetLab = (request?: ResetRequest) => onRun('reset', request)
 export const pauseLab = () => onRun('pause')
 export const resumeLab = () => onRun('resume')
 
@@ -286,15 +291,15 @@ export function ownRunPath(): string {
   })
 }
 
-async function onRun(action: 'pause' | 'resume' | 'reset') {
-  await attempt(() => askRun(action))
+async function onRun(action: 'pause' | 'resume' | 'reset', body?: ResetRequest) {
+  await attempt(() => askRun(action, body))
 }
 
 /** On a full machine, a paused lab waits in the queue before it continues. */
-async function askRun(action: 'pause' | 'resume' | 'reset') {
+async function askRun(action: 'pause' | 'resume' | 'reset', body?: ResetRequest) {
   const path = `${ownRunPath()}/${action}`
   const lab = labState().run?.lab ?? ''
-  if ((await requestLab({ lab }, () => post(path))) === null) update({ woken: null })
+  if ((await requestLab({ lab }, () => post(path, body))) === null) update({ woken: null })
 }
 
 /**

@@ -12,6 +12,7 @@ import { EVIDENCE_KINDS } from '../../parsing/evidence-kinds.ts'
 import type { WithRun } from '../../parsing/with-run.ts'
 import { stopSignals } from '../../stop-signals.ts'
 import { FAULT_HELP, FAULT_OPTIONS, type FaultWords } from './fault-help.ts'
+import type { ResetOptions } from './reset.ts'
 
 const STRICT_HELP = `
 Mistakes in the files of labs are printed on stderr with their file and line, but the exit status is still 0.
@@ -125,10 +126,11 @@ export function addLabCommands(command: AddCommand, io: Io, end: End, withRun: W
         .choices(['usable', 'ready', 'none'])
         .default('ready'),
     )
-    .action(async (name: string, { wait }: { wait: 'usable' | 'ready' | 'none' }) => {
+    .option('--new-seed', 'make the random choices of the lab again, such as what fails')
+    .action(async (name: string, options: ResetOptions) => {
       const { resetLab } = await import('./reset.ts')
       using stop = stopSignals()
-      await withRun(name, (agent) => resetLab(agent, wait, io, stop.signal))
+      await withRun(name, (agent) => resetLab(agent, options, io, stop.signal))
     })
   for (const [change, description] of [
     ['pause', 'pause a lab: it keeps its memory and uses no CPU'],

@@ -1,4 +1,5 @@
 /** Resets a lab, and waits until it can be used again, as `up` does. Interrupting the wait does not end the lab. */
+import type { ResetRequest } from '../../../wire/agent-api.ts'
 import type { AgentClient } from '../../../wire/agent-client.ts'
 import type { Evidence } from '../../../wire/evidence.ts'
 import { bootProgress } from './boot-progress.ts'
@@ -7,14 +8,18 @@ import { type Io, print, printJson } from '../../output/io.ts'
 import { changeState } from './state.ts'
 import { untilState } from './up.ts'
 
+export interface ResetOptions extends ResetRequest {
+  readonly wait: 'usable' | 'ready' | 'none'
+}
+
 export async function resetLab(
   agent: AgentClient,
-  wait: 'usable' | 'ready' | 'none',
+  { wait, newSeed }: ResetOptions,
   io: Io,
   signal: AbortSignal,
 ): Promise<number> {
-  if (wait === 'none') return changeState(agent, 'reset', io)
-  await agent.post('/v1/reset')
+  if (wait === 'none') return changeState(agent, 'reset', io, { newSeed })
+  await agent.post('/v1/reset', { newSeed })
   const { n, ms: began } = await resetLine(agent)
   const progress = bootProgress(io.stderr)
   const sinceReset = {

@@ -9,8 +9,9 @@ export async function changeState(
   agent: AgentClient,
   change: StateChange,
   io: Io,
+  body?: unknown,
 ): Promise<number> {
-  const { name, state } = await agent.post<{ name: string; state: string }>(`/v1/${change}`)
+  const { name, state } = await agent.post<{ name: string; state: string }>(`/v1/${change}`, body)
   if (io.json) printJson(io, { name, state })
   else print(io, `${name} ${state}${change === 'reset' ? ', ready in a few seconds' : ''}`)
   return EXIT.done

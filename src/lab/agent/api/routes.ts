@@ -39,6 +39,7 @@ const checkBody = z.strictObject({ tasks: z.array(z.string()).optional() })
 const answerBody = z.strictObject({ value: z.string().max(ANSWER_CHARS, ANSWER_TOO_LONG) })
 const startBody = z.strictObject({ words: z.array(z.string().max(100)).max(10) })
 const pauseBody = z.strictObject({ by: z.literal('class').optional() })
+const resetBody = z.strictObject({ newSeed: z.boolean().optional() })
 const examBody = z.strictObject({ endsAt: z.iso.datetime() })
 const noteBody = z.strictObject({ topic: z.string().max(40), text: z.string().max(400) })
 const terminalBody = z.strictObject({ node: z.string() })
@@ -55,6 +56,7 @@ export const routes: readonly Route[] = [
   route('GET', '/v1/run', BOTH, ({ lab, view }) => view.run(lab.summary())),
   route('GET', '/v1/results', BOTH, ({ lab, view }) => view.results(lab.grading.results())),
   route('GET', '/v1/at-rest', HOST, ({ lab }) => lab.isAtRest),
+  route('GET', '/v1/spare', HOST, ({ lab }) => lab.spare),
   route('GET', '/v1/map', BOTH, ({ lab, view }) => view.map(lab.map())),
   route('POST', '/v1/check', BOTH, async ({ lab, view, body }) => {
     const { tasks } = parse(checkBody, body)
@@ -106,9 +108,12 @@ export const routes: readonly Route[] = [
     lab.exam.set(parse(examBody, body).endsAt)
     return view.run(lab.summary())
   }),
-  route('POST', '/v1/reset', BOTH, async ({ lab, view, seat }) => {
+  route('POST', '/v1/reset', BOTH, async ({ lab, view, body, caller, seat }) => {
+    const { newSeed } = parse(resetBody, body)
     view.refuseInExam('it cannot be reset')
-    await lab.reset(seat)
+    if (newSeed && caller === 'learner')
+      throw new HalabError('forbidden', 'the seed cannot be changed from inside the lab')
+    await lab.reset({ ...(newSeed && { newSeed }), ...(seat && { seat }) })
     return stateOf(lab)
   }),
   // Only `halab verify` uses these two routes, to test graders. The server does not forward them, and the `lab` command

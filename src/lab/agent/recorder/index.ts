@@ -31,6 +31,8 @@ export interface Recorder extends AsyncDisposable {
   writes(how: RecorderWrites): void
   /** Observations that have not been written yet. */
   held(): readonly Held[]
+  /** Whether every API server has listed each kind of object since the recorder began or resumed. */
+  hasListed(): boolean
 }
 
 export function startRecorder(options: RecorderOptions): Recorder {
@@ -41,6 +43,7 @@ export function startRecorder(options: RecorderOptions): Recorder {
   const cuts = cutMemory()
   const checks = checksOf(options, over.signal)
   const writes = writeGaps(options, over.signal)
+  const unlisted = new Set<string>()
   let how = options.writes
   let session: Session | undefined
   let paused = false
@@ -48,7 +51,7 @@ export function startRecorder(options: RecorderOptions): Recorder {
 
   const begin = () => {
     if (!paused && !blind && !over.signal.aborted)
-      session ??= observe(options, { memory, cuts, checks, writes: () => how })
+      session ??= observe(options, { memory, cuts, checks, unlisted, writes: () => how })
   }
   const end = async () => {
     const ending = session
@@ -99,6 +102,7 @@ export function startRecorder(options: RecorderOptions): Recorder {
       writes(next)
     },
     held: () => session?.held() ?? [],
+    hasListed: () => unlisted.size === 0,
     async [Symbol.asyncDispose]() {
       over.abort()
       await end()

@@ -17,14 +17,16 @@ export function recordLeases(): ObjectRecording {
 
   function watchServer(
     seenFrom: string,
-    { servers, health, clock, record }: Views,
+    { servers, health, clock, record, unlisted }: Views,
     signal: AbortSignal,
   ): void {
     const client = servers.get(seenFrom)
     if (!client) return
     const known = views.get(seenFrom) ?? new Map<string, LeaseObservation>()
     views.set(seenFrom, known)
-    const gap = gapRecorder(`leases/${seenFrom}`, clock, record, signal)
+    const view = `leases/${seenFrom}`
+    const gap = gapRecorder(view, clock, record, signal)
+    unlisted.add(view)
 
     const see = (lease: V1Lease) => {
       const now = observationOf(lease, seenFrom)
@@ -56,6 +58,7 @@ export function recordLeases(): ObjectRecording {
           const present = new Set(items.map(keyOf))
           for (const key of [...known.keys()]) if (!present.has(key)) forget(key)
           for (const item of items) see(item)
+          unlisted.delete(view)
         },
         onEvent({ type, object }) {
           if (type === 'DELETED') forget(keyOf(object))

@@ -49,6 +49,7 @@ export interface Kept {
   /** By the name of the load balancer. */
   readonly checks: ReadonlyMap<string, RestingChecks>
   readonly writes: () => RecorderWrites
+  readonly unlisted: Set<string>
 }
 
 export interface Session extends AsyncDisposable {
@@ -99,7 +100,7 @@ export function observe(options: SessionOptions, kept: Kept): Session {
 
 function observeApi(
   options: SessionOptions,
-  { memory, writes }: Kept,
+  { memory, writes, unlisted }: Kept,
   clientOf: ClientOf,
   signal: AbortSignal,
 ): Holding[] {
@@ -140,7 +141,8 @@ function observeApi(
     probe(name, client, 'write', LIMITS.readEveryMs)
   }
   const servers = new Map(controlPlanes.map(({ name, address }) => [name, clientOf(address)]))
-  for (const each of memory.objects) each.start({ servers, health, clock, record }, signal)
+  for (const each of memory.objects)
+    each.start({ servers, health, clock, record, unlisted }, signal)
   options.alongside?.({ servers, onLost: (...words) => health.onLost(...words) }, signal)
   return held
 }

@@ -15,6 +15,8 @@ export interface Views {
   readonly health: ServerHealth
   readonly clock: LabClock
   readonly record: (observation: Observation) => void
+  /** The views, such as `leases/cp-1`, whose first list has not arrived yet. */
+  readonly unlisted: Set<string>
 }
 
 /**
@@ -47,10 +49,12 @@ export function recordMerged<T extends Listed, O extends Versioned>(
   const { source, path, keyOf, observe, tell } = kind
 
   function watchServer(server: string, views: Views, signal: AbortSignal): void {
-    const { servers, health, clock, record } = views
+    const { servers, health, clock, record, unlisted } = views
     const client = servers.get(server)
     if (!client) return
-    const gap = gapRecorder(`${source}/${server}`, clock, record, signal)
+    const view = `${source}/${server}`
+    const gap = gapRecorder(view, clock, record, signal)
+    unlisted.add(view)
     void listAndWatch<T>(
       client,
       path,
@@ -58,6 +62,7 @@ export function recordMerged<T extends Listed, O extends Versioned>(
         onSync(items, version) {
           const observed = new Map(items.map((item) => [keyOf(item), observe(item)]))
           tell(ledger.sync(server, version, observed), record)
+          unlisted.delete(view)
         },
         onEvent({ type, object }) {
           const what = type === 'DELETED' ? 'deleted' : 'present'

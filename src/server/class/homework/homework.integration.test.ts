@@ -226,6 +226,8 @@ test('an exam gives nothing away, is handed in after a restart, and ends for eve
   expect(await ann.get(`/runs/${first.name}/results`)).toMatchObject({ score: 0 })
   for (const path of ['check', 'reset', 'tasks/use-kubectl/hint'])
     expect(await codeOf(ann.post(`/runs/${first.name}/${path}`))).toBe('in-exam')
+  const withNewSeed = ann.post(`/runs/${first.name}/reset`, { newSeed: true })
+  expect(await codeOf(withNewSeed)).toBe('seed-not-offered')
 
   await restart(() => (clock.aheadMs = 31 * MINUTE_MS))
   await expect.poll(() => labs.has(first.name), PATIENT).toBe(false)

@@ -1,0 +1,23 @@
+/** All limits for spares, with the unit in the name and the reason beside it. */
+import { ROOM_LIMITS } from '../../engines/room.ts'
+
+export const SPARE_LIMITS = {
+  /** How often the agent checks whether it should boot or drop a spare. */
+  lookEveryMs: 2000,
+  /**
+   * A spare boots when nothing has happened in the lab for this long. The time doubles whenever a spare is dropped, so
+   * that a learner who works without a break does not cause one wasted boot after another.
+   */
+  calmMs: 5000,
+  mostCalmMs: 60_000,
+  /** A spare boots only if this many cores were idle since the last check. */
+  idleCores: 1,
+  /** A spare is dropped if less memory is free than a class needs to start one more lab. */
+  keptFreeBytes: ROOM_LIMITS.reserveBytes + ROOM_LIMITS.labBytes,
+  /** A spare boots only if this much more would stay free, so that it is not dropped again at once. */
+  marginBytes: 0.5e9,
+  /** Time limit for a spare to continue. It needs less than a second, and a new boot would not take much longer. */
+  wakeMs: 10_000,
+  /** Pause between two checks whether the recorder has seen the whole cluster. A check only reads the map. */
+  observedPollMs: 10,
+} as const

@@ -1,0 +1,24 @@
+/** Connects the rules for spares to a lab and to this machine. */
+import { bootSpare, type SparesLab } from './boot-spare.ts'
+import { disturbanceReader } from './disturbs.ts'
+import { keepSpares, type Spares } from './index.ts'
+import { watchRoom } from './room.ts'
+
+interface Watched extends SparesLab {
+  readonly isCalm: () => boolean
+  /** Null if the lab has not been measured yet. */
+  readonly memoryBytes: () => number | null
+}
+
+/** Returns undefined if the lab gets no spares. */
+export function sparesOf(lab: Watched, over: AbortSignal): Spares | undefined {
+  const { run, spec, isCalm, memoryBytes } = lab
+  // Empty machines start within a second or two. And a boot beside the lab would show in the latencies that it records.
+  if (!run.spare || spec.cluster === 'empty' || spec.recorder?.latency) return undefined
+  const room = watchRoom(run.spare, memoryBytes)
+  const disturbs = disturbanceReader(run.spare)
+  return keepSpares(
+    { boot: (site, signal) => bootSpare(lab, site, signal), isCalm, room, disturbs },
+    over,
+  )
+}
