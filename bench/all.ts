@@ -13,6 +13,7 @@ import { promisify } from 'node:util'
 const ALL = [
   'start',
   'pool',
+  'reset',
   'workloads',
   'neighbours',
   'knative',
@@ -26,6 +27,9 @@ const ALL = [
   'kind',
   'density',
 ]
+
+// A spare would add its memory and its boot to what is measured. The benchmark `reset` turns spares on.
+process.env['HALAB_SPARE'] = 'off'
 
 const words = process.argv.slice(2)
 const firstOption = words.findIndex((word) => word.startsWith('-'))
