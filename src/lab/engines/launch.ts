@@ -18,6 +18,7 @@ import { freeMemoryBytes, requireRoom } from './machine.ts'
 import { startInCluster } from './pods/launch.ts'
 import { prepareLabs } from './prepare.ts'
 import { listRuns, type RunFile } from './runs.ts'
+import { spareSetting } from './spare-setting.ts'
 import { startAgent } from './start-agent.ts'
 
 export interface LaunchRequest {
@@ -74,6 +75,7 @@ export async function launchRun(
     countOthers: async () => (await listRuns()).filter(isInUseHere).length,
   })
   const proxyMode = forcedProxyMode()
+  const spare = spareSetting(process.env['HALAB_SPARE'], request)
   await requireRoom(engine, { gogc, choice: request.choice })
   if (engine !== 'pods') await resolveSets(setsToInstall(request.programs, engine), { signal })
   if (engine === 'kind') await ensureKind(signal)
@@ -104,6 +106,7 @@ export async function launchRun(
     ...(request.inClass && { inClass: true }),
     ...(request.waitsForClaim && { waitsForClaim: true }),
     ...(request.lowPriority && { lowPriority: true }),
+    ...(spare && { spare }),
     ...((request.tape || process.env['HALAB_TAPE'] === '1') && { tape: true }),
   }
   return engine === 'pods' ? startInCluster(run, request.onStep, signal) : startAgent(run, signal)

@@ -18,6 +18,7 @@ import {
   PLAYGROUND_HELP,
   queryFrom,
 } from './playground-options.ts'
+import type { ResetOptions } from './reset.ts'
 
 const STRICT_HELP = `
 Mistakes in the files of labs are printed on stderr with their file and line, but the exit status is still 0.
@@ -133,10 +134,11 @@ export function addLabCommands(command: AddCommand, io: Io, end: End, withRun: W
         .choices(['usable', 'ready', 'none'])
         .default('ready'),
     )
-    .action(async (name: string, { wait }: { wait: 'usable' | 'ready' | 'none' }) => {
+    .option('--new-seed', 'make the random choices of the lab again, such as what fails')
+    .action(async (name: string, options: ResetOptions) => {
       const { resetLab } = await import('./reset.ts')
       using stop = stopSignals()
-      await withRun(name, (agent) => resetLab(agent, wait, io, stop.signal))
+      await withRun(name, (agent) => resetLab(agent, options, io, stop.signal))
     })
   for (const [change, description] of [
     ['pause', 'pause a lab: it keeps its memory and uses no CPU'],
