@@ -41,6 +41,7 @@ export const MAY_IMPORT = {
     'src/grading/author/index.ts',
     'src/course/check/mdx.ts',
     'src/site/code-words.ts',
+    'src/site/playground/lesson-link.ts',
     'src/site/run-block.ts',
     'src/wire',
   ],

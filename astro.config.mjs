@@ -2,9 +2,11 @@
 import { existsSync, readdirSync } from 'node:fs'
 import starlight from '@astrojs/starlight'
 import { defineConfig } from 'astro/config'
+import { loadLabs } from './src/grading/labs/load.ts'
 import { chunkGroups } from './src/site/chunks.ts'
 import { foldedBlocks } from './src/site/folded-blocks.ts'
 import { modules } from './src/site/modules.ts'
+import { lessonLink } from './src/site/playground/lesson-link.ts'
 import { publishedCopy } from './src/site/published-copy.ts'
 import { runButtons } from './src/site/run-buttons.ts'
 import { wholeWords } from './src/site/whole-words.ts'
@@ -18,6 +20,9 @@ const hasLessons = (/** @type {string} */ directory) =>
 /** Address at which a copy without a server is published. */
 const site = process.env['HALAB_SITE']
 
+const { labs } = await loadLabs(import.meta.dirname)
+const playgroundLinks = Object.fromEntries(labs.map(({ spec }) => [spec.id, lessonLink(spec)]))
+
 export default defineConfig({
   srcDir: './src/site',
   publicDir: './src/site/public',
@@ -25,6 +30,7 @@ export default defineConfig({
   trailingSlash: 'always',
   build: { inlineStylesheets: 'never' },
   vite: {
+    define: { HALAB_PLAYGROUND_LINKS: JSON.stringify(playgroundLinks) },
     // Vite would put small fonts into the style sheet, although most pages need none of their characters.
     build: { assetsInlineLimit: (file) => (file.endsWith('.woff2') ? false : undefined) },
     environments: {

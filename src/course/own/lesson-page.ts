@@ -3,6 +3,7 @@ import type { Root } from 'hast'
 import { h } from 'hastscript'
 import { mistakeText } from '../../grading/labs/load.ts'
 import type { AuthorMistake } from '../../grading/labs/loaded-lab.ts'
+import type { LessonLink } from '../../site/playground/lesson-link.ts'
 import { splitFacts } from '../../wire/lesson-parts.ts'
 import { one, remove, repeat, setProperties, setText } from './html.ts'
 import type { LessonBody } from './lesson-body.ts'
@@ -12,6 +13,8 @@ export interface Place {
   readonly outline: Outline
   readonly module: OwnModule
   readonly lesson: OwnLesson
+  /** Absent if the lesson has no lab, or one that is broken. */
+  readonly playground?: LessonLink | undefined
 }
 
 /** The page must have its sidebar already. The lesson's mistakes are shown above its text. */
@@ -23,6 +26,7 @@ export function fillLesson(page: Root, place: Place, body: LessonBody): void {
   fillTitle(page, place)
   remove(page, '.sl-markdown-content > :not(script)')
   one(page, '.sl-markdown-content').children.unshift(...mistakes.map(mistakeNote), ...body.content)
+  if (place.playground) one(page, '.sl-markdown-content').children.push(linkNote(place.playground))
   const all = lessonsIn(place.outline)
   const at = all.indexOf(place.lesson)
   fillNeighbour(page, 'a[rel=prev]', all[at - 1])
@@ -92,6 +96,9 @@ const continuesNote = ({ href, title }: OwnLesson) =>
     h('a', { href }, title),
     ', in the same running lab. If you have ended or reset that lab, do the earlier tasks again first.',
   ])
+
+const linkNote = ({ path, label, note }: LessonLink) =>
+  h('p.continues', h('a', { href: path }, label), `. ${note}`)
 
 const mistakeNote = (mistake: AuthorMistake) =>
   h('p.lesson-mistake', h('strong', mistakeText(mistake)), mistake.hint)

@@ -6,6 +6,8 @@ import type { Root } from 'hast'
 import { toHtml } from 'hast-util-to-html'
 import { htmlToHast } from 'satteri'
 import { extendsHalab } from '../../grading/labs/extension.ts'
+import { loadLab } from '../../grading/labs/load.ts'
+import { lessonLink } from '../../site/playground/lesson-link.ts'
 import { addListings, labelledApart, takeSidebar } from './additions.ts'
 import { repeat } from './html.ts'
 import { lessonBody } from './lesson-body.ts'
@@ -86,7 +88,14 @@ export function coursePages(root: string, dist: string): CoursePages {
     const page = parsed(await built(FRAME))
     if (adds) takeSidebar(page, parsed(await built((await builtIds())[0] ?? '')))
     else listInSidebar(page, outline, repeat)
-    fillLesson(withListings(page, course), { outline, module, lesson }, lessonBody(root, lesson))
+    // The dock explains a lab that is missing or broken.
+    const lab = lesson.lab ? await loadLab(root, lesson.lab).catch(() => undefined) : undefined
+    const playground = lab && lessonLink(lab.spec)
+    fillLesson(
+      withListings(page, course),
+      { outline, module, lesson, playground },
+      lessonBody(root, lesson),
+    )
     return toHtml(page)
   }
 

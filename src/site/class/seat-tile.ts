@@ -1,5 +1,6 @@
 /** One learner in the class view. */
 import type { SeatTask, SeatTile } from '../../wire/class-api.ts'
+import { PLAYGROUND } from '../../wire/lab.ts'
 import { taskTitle } from '../../wire/task-words.ts'
 import { teamName } from '../../wire/teams-api.ts'
 import { minutesSince, spanWords } from '../../lib/words.ts'
@@ -78,7 +79,9 @@ export function seatTile(desk: Desk, { seat }: SeatTile): Row<SeatTile> {
       setText(sign, mark)
       setText(standing, word)
       setText(age, spanWords(minutesSince(tile.progressAt, Date.now())))
-      setText(lesson, lessonTitle(desk.course, tile.lesson) || 'no lesson yet')
+      const isPlaying = tile.lab === PLAYGROUND && tile.run !== null
+      const lastLesson = lessonTitle(desk.course, tile.lesson) || 'no lesson yet'
+      setText(lesson, isPlaying ? 'In the playground' : lastLesson)
       setText(listed, tile.rosterName ? `Roster: ${tile.rosterName}` : '')
       setText(note, flagWords(desk.person, tile))
       const current = tile.standing === 'done' ? undefined : tile.current
@@ -92,8 +95,8 @@ export function seatTile(desk: Desk, { seat }: SeatTile): Row<SeatTile> {
       if (drawing !== drawn) {
         drawn = drawing
         dots.replaceChildren(...tile.tasks.map((each) => dot(each, titleOf(each.id))))
-        setText(results, tasksWords(tile.tasks))
       }
+      setText(results, isPlaying ? '' : tasksWords(tile.tasks))
       showMarks(marks, tile)
     },
   }

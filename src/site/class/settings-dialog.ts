@@ -1,9 +1,10 @@
 /** Changes a class that is open, or opens a closed one again by giving it a later end. */
 import type { ClassChange } from '../../wire/class-api.ts'
+import { el } from '../elements/dom.ts'
 import { hoursFields } from './days/hours-fields.ts'
 import type { Desk } from './desk.ts'
 import { openDialog } from './dialog.ts'
-import { field, timeInput, timeOf } from './fields.ts'
+import { choice, field, timeInput, timeOf } from './fields.ts'
 import { lessonChoice } from './lesson-choice.ts'
 import { seatsInput, titleInput } from './opening-fields.ts'
 
@@ -17,6 +18,8 @@ export function openSettingsDialog(desk: Desk) {
   const forget = timeInput(before.forgetAt)
   forget.required = !before.isLms
   const lessons = lessonChoice(desk.course, before.lessons)
+  const hadPlayground = before.hasPlayground === true
+  const playground = el('input', { type: 'checkbox', checked: hadPlayground })
   const endNote =
     before.closedAt === null
       ? 'At the end, labs are paused, not deleted.'
@@ -33,6 +36,16 @@ export function openSettingsDialog(desk: Desk) {
         forget,
         `Names, answers and recorded labs are deleted at this time.${before.isLms ? ' Without one, they are kept.' : ''}`,
       ),
+      el(
+        'div',
+        { class: 'field' },
+        choice('Learners may use the playground', playground),
+        el(
+          'p',
+          { class: 'field-note' },
+          'Their clusters can need more memory than those of the lessons. Turning this off ends their playgrounds, and so does an exam.',
+        ),
+      ),
       lessons.element,
     ],
     accept: 'Save',
@@ -46,6 +59,7 @@ export function openSettingsDialog(desk: Desk) {
         ...(Number(seats.value) !== before.seatLimit && { seats: Number(seats.value) }),
         ...(!isSameMinute(forgetAt, before.forgetAt) && { forgetAt }),
         ...(String(lessons.chosen()) !== String(before.lessons) && { lessons: lessons.chosen() }),
+        ...(playground.checked !== hadPlayground && { hasPlayground: playground.checked }),
       }
       // An unchanged field must not undo what another instructor has changed in the meantime.
       if (Object.keys(after).length > 0) await desk.change('/change', after)

@@ -54,6 +54,9 @@ function step(words: string, time: string, state: 'done' | 'now' | 'failed'): HT
 
 function retryButton(): HTMLElement {
   // A lab that gets no Pod keeps its points if it is reset instead of ended.
-  const retry = () => (labState().run?.stage === POD_STAGE ? resetLab() : endLab().then(startLab))
+  const retry = () => {
+    const { run } = labState()
+    return run?.stage === POD_STAGE ? resetLab() : endLab().then(() => startLab(run?.choice))
+  }
   return button('Start again', 'btn primary', () => void retry())
 }

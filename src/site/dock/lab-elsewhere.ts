@@ -2,6 +2,7 @@
  * Runs on the page of a lesson whose lab is shown in a separate window. The page then removes its own map and
  * terminals, and sends the events of its buttons to that window.
  */
+import { PLAYGROUND } from '../../wire/lab.ts'
 import { SHOW_EVIDENCE } from '../timeline/show-evidence.ts'
 import { button, el } from '../elements/dom.ts'
 import { OPEN_TERMINAL } from '../lab-state/open-terminal.ts'
@@ -85,9 +86,13 @@ export function panelOf(scene: 'elsewhere' | 'ended'): HTMLElement {
   const run = labState().run?.name ?? ''
   if (pageFacts().run !== null)
     return notice('The lab is beside its lesson again', 'You can close this window.')
+  const parts =
+    labState().lab === PLAYGROUND
+      ? 'the map, the timeline and the terminals.'
+      : 'the map, the timeline, the tasks and the terminals. Commands that you run from this page run there, too.'
   return notice(
     'The lab is in another window',
-    'That window has the map, the timeline, the tasks and the terminals. Commands that you run from this page run there, too. To bring the lab back, close that window.',
+    `That window has ${parts} To bring the lab back, close that window.`,
     el(
       'p',
       {},

@@ -1,12 +1,13 @@
 /** Shown instead of the lab while halab installs what it needs: what is missing, how long it takes, or what failed. */
-import type { InstallationItem } from '../../wire/installation.ts'
+import type { Installation, InstallationItem } from '../../wire/installation.ts'
 import { adoptStyles } from '../elements/adopt-styles.ts'
 import { button, el, setAttributes, setText, setWords } from '../elements/dom.ts'
 import { errorBlock } from '../elements/error-block.ts'
+import { post } from '../lab-state/api.ts'
 import { attempt } from '../lab-state/attempt.ts'
-import { retryInstallation } from '../lab-state/await-installation.ts'
+import { installationPath } from '../lab-state/await-installation.ts'
 import { stopWaiting } from '../lab-state/request-lab.ts'
-import { type LabState, labState, subscribe } from '../lab-state/store.ts'
+import { type LabState, labState, subscribe, update } from '../lab-state/store.ts'
 import { installationWords } from '../lab-state/words.ts'
 import steps from '../styles/boot-steps.css?inline'
 import css from '../styles/installing.css?inline'
@@ -76,6 +77,16 @@ class LabInstalling extends HTMLElement {
     if (this.#list.children.length !== items.length) this.#list.replaceChildren(...items.map(row))
     items.forEach((item, i) => fill(this.#list.children[i], item))
   }
+}
+
+/** Asks the server to repeat what has failed. */
+async function retryInstallation(lab: string): Promise<void> {
+  const { engine, choice } = labState().installing[lab] ?? {}
+  if (!engine) return
+  const now = await post<Installation>(installationPath(lab), { engine, choice })
+  const { installing } = labState()
+  if (lab in installing && now.state !== 'ready')
+    update({ installing: { ...installing, [lab]: { ...now, engine, choice } } })
 }
 
 function row(): HTMLElement {

@@ -1,5 +1,6 @@
 /** The lower part of a running lab: tabs for tasks and terminals or, until the lab is usable, its boot steps. */
 import type { TerminalSummary } from '../../wire/agent-api.ts'
+import { PLAYGROUND } from '../../wire/lab.ts'
 import { closeTerminal } from '../lab-state/actions.ts'
 import { attempt } from '../lab-state/attempt.ts'
 import { bootSteps, renderBootSteps } from './boot-steps.ts'
@@ -12,7 +13,7 @@ import { newTerminal } from '../terminal/new-terminal.ts'
 import { OPEN_TERMINAL, type OpenTerminalRequest } from '../lab-state/open-terminal.ts'
 import { SplitPane } from './split-pane.ts'
 import { renameTab } from '../elements/rename-tab.ts'
-import { type LabState, subscribe, update } from '../lab-state/store.ts'
+import { type LabState, labState, subscribe, update } from '../lab-state/store.ts'
 import { taskList } from '../tasks/task-list.ts'
 import { TerminalPane } from '../terminal/terminal-pane.ts'
 import { terminalFind } from '../terminal/terminal-find.ts'
@@ -42,6 +43,7 @@ class LabPanels extends HTMLElement {
     this.#abort = new AbortController()
     const { signal } = this.#abort
     this.#halves = new SplitPane(
+      hasTasks(labState()) ? 'Tasks and terminals' : 'Terminals',
       {
         shown: (key) => this.#onShown(key),
         menu: (key, anchor) => this.#openMenu(key, anchor),
@@ -51,11 +53,7 @@ class LabPanels extends HTMLElement {
       signal,
     )
     this.#keyBar = keyBar(() => this.#frontPane, signal)
-    const tasks = taskList(signal)
-    this.#tasksTab = this.#halves.add('tasks', 'Tasks', tasks)
-    for (const part of [this.#tasksTab, tasks])
-      for (const event of ['click', 'keydown'])
-        part.addEventListener(event, () => (this.#isAtTasks = true))
+    if (hasTasks(labState())) this.#addTasks(this.#halves, signal)
     this.replaceChildren(
       labDone(this, signal),
       this.#find.element,
@@ -78,6 +76,14 @@ class LabPanels extends HTMLElement {
     this.#abort?.abort()
     for (const pane of this.#panes.values()) pane.dispose()
     this.#panes.clear()
+  }
+
+  #addTasks(halves: SplitPane, signal: AbortSignal) {
+    const tasks = taskList(signal)
+    this.#tasksTab = halves.add('tasks', 'Tasks', tasks)
+    for (const part of [this.#tasksTab, tasks])
+      for (const event of ['click', 'keydown'])
+        part.addEventListener(event, () => (this.#isAtTasks = true))
   }
 
   #render(state: LabState) {
@@ -281,6 +287,10 @@ class LabPanels extends HTMLElement {
     })
   }
 }
+
+/** The playground has no tasks, and is not in the list of labs. A course may have a lab of its own with that id. */
+const hasTasks = ({ run, lab, labs }: LabState): boolean =>
+  (run?.lab ?? lab) !== PLAYGROUND || labs.some(({ id }) => id === PLAYGROUND)
 
 /** Returns one menu item, or none if there is no label. */
 function item(label: string | null, action: () => void): readonly MenuItem[] {

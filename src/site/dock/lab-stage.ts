@@ -1,6 +1,6 @@
 /** The dock's main part: the running lab or, if there is none, the reason and how to start one. */
 import type { ErrorBody } from '../../lib/errors.ts'
-import { needsKind } from '../../wire/lab.ts'
+import { needsKind, PLAYGROUND } from '../../wire/lab.ts'
 import type { LabListing } from '../../wire/server-api.ts'
 import { startLab } from '../lab-state/actions.ts'
 import { button, el, setWords } from '../elements/dom.ts'
@@ -176,6 +176,8 @@ function rare(
 /** A lab that needs kind is offered only when the server has said that kind is usable. Learners get no engine for it. */
 function startOrObstacle(state: LabState): HTMLElement {
   const summary = state.labs.find(({ id }) => id === state.lab)
+  // The playground's page defines this element. A course may have a lab of its own with that id.
+  if (!summary && state.lab === PLAYGROUND) return document.createElement('playground-start')
   const start = startPanel(state)
   if (!summary || summary.broken || !needsKind(summary)) return start
   const box = el('div')

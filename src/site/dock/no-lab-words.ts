@@ -1,4 +1,5 @@
 /** Says why the separate window of a lab does not show a lab. */
+import { PLAYGROUND } from '../../wire/lab.ts'
 import { isStaff, type LabState } from '../lab-state/store.ts'
 
 export function noLabWords(
@@ -19,6 +20,6 @@ export function noLabWords(
     }
   return {
     title: 'This lab has ended',
-    words: 'Its verdicts are kept. You can close this window.',
+    words: `${endedRun?.lab === PLAYGROUND ? '' : 'Its verdicts are kept. '}You can close this window.`,
   }
 }

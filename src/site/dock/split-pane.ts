@@ -35,9 +35,10 @@ export class SplitPane {
   #active: Half
   #stacked = false
 
-  constructor(listener: HalvesListener, signal: AbortSignal) {
-    this.#first = this.#half('Tasks and terminals', listener)
-    this.#second = this.#half('Second group of tasks and terminals', listener)
+  /** `label` says what the tabs are, such as `Terminals`. */
+  constructor(label: string, listener: HalvesListener, signal: AbortSignal) {
+    this.#first = this.#half(label, listener)
+    this.#second = this.#half(`Second group of ${label.toLowerCase()}`, listener)
     this.#active = this.#first
     this.element = el(
       'div',

@@ -175,7 +175,8 @@ export function isUnderWay({ state, paused }: RunSummary): boolean {
   return state === 'booting' || state === 'usable' || (state === 'paused' && paused?.by === 'pool')
 }
 
-export async function startLab() {
+/** Starts the page's lab. Only the playground has a `choice`. */
+export async function startLab(choice?: string) {
   const { lab } = labState()
   if (lab === null) return
   const engine = engineOf(labState())
@@ -186,7 +187,7 @@ export async function startLab() {
     // Load this while the lab is requested. If that fails, `follow` reports it.
     loadFollower().catch(() => undefined)
     const known = runs.find((each) => each.lab === lab && each.state !== 'ended')
-    const run = known ?? (await requestLab({ lab, engine }))
+    const run = known ?? (await requestLab({ lab, engine, choice }))
     if (!run) return
     // The request may have taken long, so the reader may be on another lesson by now.
     if (labState().lab === lab) await follow(run)

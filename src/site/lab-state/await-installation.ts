@@ -2,27 +2,29 @@
 import { isHalabError } from '../../lib/errors.ts'
 import type { Installation } from '../../wire/installation.ts'
 import type { StartRequest } from '../../wire/server-api.ts'
-import { get, post } from './api.ts'
+import { get } from './api.ts'
 import { waitOrWake } from './back-off.ts'
 import { labState, update } from './store.ts'
 
 /** The server's steps report their progress once a second. */
 const LOOK_MS = 1_000
 
-const pathOf = (lab: string) => `/labs/${encodeURIComponent(lab)}/installation`
+export const installationPath = (lab: string): string =>
+  `/labs/${encodeURIComponent(lab)}/installation`
 
 /**
  * Resolves when the lab should be requested again, or when `signal` aborts. A failure does not end the waiting, because
  * the reader can try again, or install what is missing in a terminal.
  */
 export async function awaitInstallation(
-  { lab, engine = 'namespaces' }: StartRequest,
+  { lab, engine = 'namespaces', choice }: StartRequest,
   signal: AbortSignal,
 ): Promise<void> {
+  const query = new URLSearchParams({ engine, ...(choice && { choice }) })
   do {
-    const now = await get<Installation>(`${pathOf(lab)}?engine=${engine}`).catch(unlessRestart)
+    const now = await get<Installation>(`${installationPath(lab)}?${query}`).catch(unlessRestart)
     if (signal.aborted || now?.state === 'ready' || now?.state === 'missing') return
-    if (now) update({ installing: { ...labState().installing, [lab]: { ...now, engine } } })
+    if (now) update({ installing: { ...labState().installing, [lab]: { ...now, engine, choice } } })
   } while (!(await waitOrWake(LOOK_MS, signal).catch(() => true)))
 }
 
@@ -34,14 +36,4 @@ function unlessRestart(error: unknown): undefined {
 export function forgetInstallation(lab: string) {
   const { [lab]: old, ...others } = labState().installing
   if (old) update({ installing: others })
-}
-
-/** Asks the server to repeat what has failed. */
-export async function retryInstallation(lab: string): Promise<void> {
-  const engine = labState().installing[lab]?.engine
-  if (!engine) return
-  const now = await post<Installation>(pathOf(lab), { engine })
-  const { installing } = labState()
-  if (lab in installing && now.state !== 'ready')
-    update({ installing: { ...installing, [lab]: { ...now, engine } } })
 }

@@ -1,7 +1,9 @@
-import type { RunSummary } from '../../wire/lab.ts'
+import { PLAYGROUND, type RunSummary } from '../../wire/lab.ts'
 
 /** What the reader has to confirm before a lab is ended. */
-export const endQuestion = (run: RunSummary | null | undefined): string =>
-  run?.team
-    ? 'This ends the lab for the whole team. Results are kept.'
-    : 'This deletes the cluster. Your results are kept.'
+export function endQuestion(run: RunSummary | null | undefined): string {
+  const [end, kept] = run?.team
+    ? ['This ends the lab for the whole team.', 'Results are kept.']
+    : ['This deletes the cluster.', 'Your results are kept.']
+  return run?.lab === PLAYGROUND ? end : `${end} ${kept}`
+}

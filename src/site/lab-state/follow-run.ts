@@ -2,7 +2,7 @@
 import { isHalabError } from '../../lib/errors.ts'
 import type { AgentEvent, TerminalSummary } from '../../wire/agent-api.ts'
 import type { Evidence } from '../../wire/evidence.ts'
-import type { RunSummary } from '../../wire/lab.ts'
+import { PLAYGROUND, type RunSummary } from '../../wire/lab.ts'
 import type { Results } from '../../wire/results.ts'
 import { get, getLines } from './api.ts'
 import { attempt, tried } from './attempt.ts'
@@ -97,7 +97,7 @@ function onEvent(event: AgentEvent, narrator: Narrator, onEnd: OnEnd) {
 function onRunEvent(run: RunSummary, onEnd: OnEnd) {
   if (run.state === 'ended' && run.exam)
     return onEnd('Your attempt at the exam has ended, and was handed in.', 'ended')
-  if (run.state === 'ended' && run.team)
+  if (run.state === 'ended' && run.team && run.lab !== PLAYGROUND)
     return onEnd('Your team’s lab was ended. Your results are kept.', 'ended')
   if (run.state === 'ended')
     return onEnd('The lab was ended on another page, or from the command line.', 'ended')

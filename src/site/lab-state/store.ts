@@ -11,6 +11,7 @@ import type {
   LessonProgress,
   QuestionProgress,
   SolutionProgress,
+  StartRequest,
 } from '../../wire/server-api.ts'
 import type { MapState } from '../../wire/state.ts'
 import { readSetting } from './settings.ts'
@@ -80,7 +81,9 @@ export interface LabState {
   /** Labs for which the reader waits because the machine of the class is full, each with the place in the queue. */
   readonly queued: Readonly<Record<string, ErrorBody>>
   /** Labs for which the reader waits because their programs are not installed yet. */
-  readonly installing: Readonly<Record<string, Installation & { readonly engine: EngineName }>>
+  readonly installing: Readonly<
+    Record<string, Installation & Pick<StartRequest, 'engine' | 'choice'>>
+  >
   /** The engine that the reader has chosen. It applies to labs that offer the choice. */
   readonly engine: EngineName
   /**

@@ -2,7 +2,7 @@
  * Shows a running lab as a link to its lesson, with a button that ends the lab. Several running labs are in a list that
  * the reader can open.
  */
-import type { RunSummary } from '../../wire/lab.ts'
+import { PLAYGROUND, type RunSummary } from '../../wire/lab.ts'
 import style from '../styles/running-labs.css?inline'
 import { endLab, refreshRuns } from '../lab-state/actions.ts'
 import { adoptStyles } from '../elements/adopt-styles.ts'
@@ -81,9 +81,12 @@ function rowOf({ name, lab }: RunSummary): Row {
     el('span', {}, '·'),
     state,
   )
-  void lessonOfLab(lab).then((lesson) =>
-    setAttributes(link, { href: lesson?.href, title: lesson && `Its lesson: ${lesson.title}` }),
-  )
+  if (lab === PLAYGROUND)
+    setAttributes(link, { href: '/playground/', title: 'Go to the playground' })
+  else
+    void lessonOfLab(lab).then((lesson) =>
+      setAttributes(link, { href: lesson?.href, title: lesson && `Its lesson: ${lesson.title}` }),
+    )
   const end = confirmButton({
     label: 'End',
     question: () => {
