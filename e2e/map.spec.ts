@@ -67,6 +67,11 @@ const LABS: Readonly<Record<string, FakeLab & { readonly says: readonly RegExp[]
     then: [powerOff('etcd-3')],
     says: [/quorum holds: 2 of 3, needs 2 · one more loss/],
   },
+  'the largest playground': {
+    topology: { controlPlanes: 5, workers: 6, etcd: 'external', members: 7, balancers: 2 },
+    then: [powerOff('etcd-3')],
+    says: [/quorum holds: 6 of 7, needs 4/],
+  },
   'two balancers': {
     topology: { ...base, balancers: 2 },
     then: [hasEndpoint('lb-1', false), hasEndpoint('lb-2', true)],

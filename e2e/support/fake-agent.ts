@@ -8,6 +8,7 @@ import { firstLineOf } from '../../src/wire/evidence-query.ts'
 import type { LabState } from '../../src/wire/evidence.ts'
 import type { RunSummary } from '../../src/wire/lab.ts'
 import type { Results } from '../../src/wire/results.ts'
+import type { StartRequest } from '../../src/wire/server-api.ts'
 import type { MapState } from '../../src/wire/state.ts'
 import { TERMINAL_CLOSE } from '../../src/wire/terminal.ts'
 import { FakeTerminal } from './fake-terminal.ts'
@@ -40,7 +41,8 @@ export class FakeAgent {
       if (route.request().method() === 'GET')
         return route.fulfill({ json: this.#run.state === 'ended' ? [] : [this.#run] })
       this.asked.push('start')
-      this.#run = { ...this.#run, state: 'ready' }
+      const { choice } = route.request().postDataJSON() as StartRequest
+      this.#run = { ...this.#run, state: 'ready', choice }
       return route.fulfill({ json: this.#run })
     })
     await context.route(`**/api/runs/${name}/**`, (route) => this.#answer(route))

@@ -23,6 +23,8 @@ export interface FakeLab {
   /** ID of the lab, which must be that of the page. Default: `tour`. */
   readonly id?: string
   readonly topology: Topology
+  /** The choice of a playground, as a query. */
+  readonly choice?: string
   /** Observations that the lab reports after a normal start. */
   readonly then?: readonly Observation[]
   readonly tasks?: readonly TaskSummary[]
@@ -51,6 +53,7 @@ export async function openFakeLab(page: Page, link: string, lab: FakeLab): Promi
     lab: lab.id ?? 'tour',
     engine: 'namespaces',
     seed: 1,
+    choice: lab.choice,
     ...(lab.team && { team: lab.team }),
     state: 'ready',
     startedAt: '2026-01-01T12:00:00Z',
@@ -149,7 +152,8 @@ const COUNT_FROM: Readonly<Record<NodeRole, number>> = {
   etcd: 31,
 }
 
-function nodesOf({ controlPlanes, workers, etcd, balancers }: Topology): readonly NodeSummary[] {
+function nodesOf(topology: Topology): readonly NodeSummary[] {
+  const { controlPlanes, workers, etcd, members = 3, balancers } = topology
   const some = (role: NodeRole, prefix: string, count: number): NodeSummary[] =>
     Array.from({ length: count }, (_, index) => ({
       name: prefix === 'workstation' ? prefix : `${prefix}-${index + 1}`,
@@ -161,7 +165,7 @@ function nodesOf({ controlPlanes, workers, etcd, balancers }: Topology): readonl
     ...some('load-balancer', 'lb', balancers),
     ...some('control-plane', 'cp', controlPlanes),
     ...some('worker', 'w', workers),
-    ...some('etcd', 'etcd', etcd === 'external' ? 3 : 0),
+    ...some('etcd', 'etcd', etcd === 'external' ? members : 0),
   ]
 }
 
