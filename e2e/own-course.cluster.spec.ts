@@ -47,6 +47,12 @@ test('a new lab is solved with the buttons of its lesson', async ({ page }) => {
   await expect(page.locator('.certificate-deed')).toContainText('the course “Our <b>team</b>”')
 })
 
+test('a lesson opens the cluster of its lab in the playground', async ({ page }) => {
+  await page.goto(await own.link('/start/my-lab/'))
+  await page.getByRole('link', { name: 'Open this lesson’s cluster in the playground' }).click()
+  await expect(page.locator('.play-result')).toContainText('0 of 1 control planes')
+})
+
 test('halab’s lessons and the files of the course are not served', async ({ request }) => {
   const paths = ['etcd/quorum/', 'etcd/quorum/index.html', 'labs/my-lab/solution.sh']
   for (const path of paths)

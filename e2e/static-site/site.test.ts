@@ -139,6 +139,17 @@ test('a reader goes from the front page through the sidebar to the glossary and 
   await shows(page).toHaveURL(`${site}etcd/quorum/`)
 })
 
+test('a lesson opens its cluster in the playground, which says why it cannot start', async () => {
+  await page.goto(`${site}etcd/external/`)
+  await page.getByRole('link', { name: 'Open this lesson’s cluster in the playground' }).click()
+  await shows(page.getByRole('radio', { name: 'external' })).toBeChecked()
+  await page.getByRole('radiogroup', { name: 'etcd members' }).getByLabel('5').check()
+  await shows(page).toHaveURL(`${site}playground/?workers=1&etcd=external&members=5`)
+  await shows(page.locator('.play-result')).toContainText('2 of 5 etcd members')
+  await shows(page.locator('.play-status')).toContainText('has no halab server')
+  await shows(page.getByRole('button', { name: 'Start lab' })).toHaveCount(0)
+})
+
 test('the design review links to the lessons of its findings', async () => {
   await page.goto(`${site}production/design-review/`)
   const form = page.getByRole('form', { name: 'Your design for the payment service' })
