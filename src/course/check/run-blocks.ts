@@ -72,7 +72,7 @@ async function runBlock(
   const limitMs = outcome.timeoutSeconds === null ? BLOCK_LIMIT_MS : outcome.timeoutSeconds * 1000
   const deadline = performance.now() + limitMs
   const enough = (printed: string) => outcome.until?.test(printed) ?? false
-  /** The time limit may end an attempt before it has printed anything. */
+  /** Of the last attempt that ran to its end, if there is one: the time limit cuts the very last one short. */
   let output = ''
   for (;;) {
     let typed: Typed
@@ -91,7 +91,7 @@ async function runBlock(
     }
     const problem = problemWith(outcome, typed, limitMs)
     const again = problem !== null && outcome.until !== null && typed.end === 'prompt'
-    output = typed.end === 'timeout' ? typed.output || output : typed.output
+    if (typed.end !== 'timeout' || output === '') output = typed.output
     if (!again || performance.now() > deadline) return { problem, output }
     await setTimeout(AGAIN_AFTER_MS, undefined, { signal })
   }
