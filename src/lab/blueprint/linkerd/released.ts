@@ -55,6 +55,8 @@ function forLabs(object: Manifest): Manifest {
   if (object.metadata.name !== 'linkerd-config') return object
   // Write the settings as JSON, which is also YAML, so that a lesson's commands find the same text on both engines.
   const data = object['data'] as { readonly values: string }
-  const values = `${JSON.stringify(parse(data.values), null, 2)}\n`
+  // `linkerd install` always stores this setting, which a lesson changes. The chart has it only with HA.
+  const settings = { highAvailability: false, ...(parse(data.values) as object) }
+  const values = `${JSON.stringify(settings, null, 2)}\n`
   return { ...object, data: { ...data, values } }
 }
