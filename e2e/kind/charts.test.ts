@@ -98,8 +98,8 @@ describe.for([
 
   test("each of the course's settings has the value of the release", () => {
     const settings = comparable(settingsOf(own)) as Record<string, unknown>
-    // Without HA, the chart has no resources, or none of the flag, where the course has empty ones.
-    const isSet = ([key]: [string, unknown]) => ha || !/Resources$|^highAvailability$/.test(key)
+    // Without HA, the chart has no resources where the course has empty ones.
+    const isSet = ([key]: [string, unknown]) => ha || !key.endsWith('Resources')
     expect(comparable(settingsOf(objects))).toMatchObject(
       Object.fromEntries(Object.entries(settings).filter(isSet)),
     )
