@@ -6,6 +6,8 @@ import {
   completeChoice,
 } from '../../wire/playground/index.ts'
 
+export { CHOICE_ADDONS, CHOICE_RANGES } from '../../wire/playground/index.ts'
+
 interface MachineField {
   readonly field: keyof Choice
   readonly label: string
