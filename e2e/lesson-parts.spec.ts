@@ -89,7 +89,7 @@ test('the tasks of the first part lead to the second, which has the same lab and
   await expect(done(page).getByRole('status')).toHaveText('The tasks of this part are passed.')
   await done(page).getByRole('link', { name: 'Next part: Second part' }).click()
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Second part')
-  await expect(page.locator('.continues').getByRole('link')).toHaveText('First part')
+  await expect(page.locator('.continues').first().getByRole('link')).toHaveText('First part')
   await expect(done(page).getByRole('link')).toBeHidden()
   expect(await terminal?.evaluate((element) => element.isConnected)).toBe(true)
   expect(lab.terminals).toHaveLength(1)
