@@ -23,9 +23,6 @@ export const CHOICE_RANGES = {
 /** The longest query that is read. The longest one that halab writes has about 230 characters. */
 export const QUERY_CHARS = 400
 
-/** Factor from client-go: the time between two retries is up to this many times as long as the retry period. */
-export const RETRY_JITTER = 1.2
-
 /** Memory of the parts of a lab at rest, in MB, on the engine `namespaces`. */
 export const PART_MEGABYTES = {
   /** The agent, the workstation, and the pages of programs that all nodes share. */

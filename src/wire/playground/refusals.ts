@@ -1,7 +1,8 @@
 /** Why a choice is impossible. */
 import type { ErrorBody } from '../../lib/errors.ts'
+import { RETRY_JITTER } from '../retry-jitter.ts'
 import { type Choice, type ChoiceAddon, CHOICE_TIMERS, DEFAULT_CHOICE } from './choice.ts'
-import { CHOICE_RANGES, RETRY_JITTER } from './limits.ts'
+import { CHOICE_RANGES } from './limits.ts'
 
 export interface Refusal extends ErrorBody {
   readonly code: 'bad-choice'
