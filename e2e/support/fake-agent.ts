@@ -27,11 +27,14 @@ export class FakeAgent {
   readonly asked: string[] = []
   readonly terminals: FakeTerminal[] = []
   readonly #answers: FakeAnswers
+  /** A page may connect only after a test has changed these two, so they are kept. */
   #run: RunSummary
+  #results: Results
   readonly #events = new Set<WebSocketRoute>()
 
   constructor(run: RunSummary, answers: FakeAnswers) {
     this.#run = run
+    this.#results = answers.results
     this.#answers = answers
   }
 
@@ -51,7 +54,7 @@ export class FakeAgent {
       socket.onClose(() => this.#events.delete(socket))
       this.say({ type: 'run', run: this.#run })
       this.say({ type: 'map', map: this.#answers.map })
-      this.say({ type: 'results', results: this.#answers.results })
+      this.say({ type: 'results', results: this.#results })
     })
     await context.routeWebSocket(`**/ws/runs/${name}/terminals/*`, (socket) => {
       const id = socket.url().split('/').at(-1)
@@ -77,12 +80,14 @@ export class FakeAgent {
     const tasks = results.tasks.map((task) =>
       ids.includes(task.id) ? ({ ...task, status: 'pass', points: task.max } as const) : task,
     )
-    this.say({ type: 'results', results: { ...results, tasks } })
+    this.#results = { ...results, tasks }
+    this.say({ type: 'results', results: this.#results })
   }
 
   /** Covers the map and the timeline as a lab's director does. Without a sentence, uncovers them. */
   cover(covered?: string) {
-    this.say({ type: 'run', run: { ...this.#run, ...(covered && { covered }) } })
+    this.#run = { ...this.#run, covered }
+    this.say({ type: 'run', run: this.#run })
   }
 
   say(event: AgentEvent) {
