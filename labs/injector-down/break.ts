@@ -10,6 +10,7 @@ export interface Break {
 const KUBECTL = 'kubectl -n linkerd'
 const patch = (what: string, change: object) =>
   `${KUBECTL} patch ${what} -p '${JSON.stringify(change)}'`
+const PODS = 'pods -l linkerd.io/control-plane-component=proxy-injector'
 const BUNDLE = 'webhooks[0].clientConfig.caBundle'
 
 export const BREAKS: readonly [Break, ...Break[]] = [
@@ -18,7 +19,7 @@ export const BREAKS: readonly [Break, ...Break[]] = [
     commands: [
       // Scaled to 0 first, because a rolling update would keep two of the Pods.
       `${KUBECTL} scale deployment/linkerd-proxy-injector --replicas=0`,
-      `${KUBECTL} wait --for=delete pod -l linkerd.io/control-plane-component=proxy-injector --timeout=60s`,
+      `${KUBECTL} wait --for=delete ${PODS} --timeout=60s`,
       patch('deployment/linkerd-proxy-injector', {
         spec: { replicas: 3, template: { spec: { nodeSelector: { pool: 'mesh' } } } },
       }),
@@ -30,6 +31,9 @@ export const BREAKS: readonly [Break, ...Break[]] = [
       patch('service/linkerd-proxy-injector', {
         spec: { selector: { 'linkerd.io/control-plane-component': 'injector' } },
       }),
+      // The API server keeps its connection to a real injector open, and a selector affects only new connections.
+      `${KUBECTL} delete ${PODS}`,
+      `${KUBECTL} rollout status deployment/linkerd-proxy-injector --timeout=60s`,
     ],
   },
   {
