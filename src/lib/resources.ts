@@ -61,11 +61,14 @@ export function coresHere(root = '/'): number {
   const usable = availableParallelism()
   if (quota >= usable + 1) return usable
   // Node sees some quotas itself and rounds them down, so its number may be less than the affinity allows.
-  const mask = /^Cpus_allowed:\s+(\S+)/m.exec(read(root, 'proc/self/status'))?.[1] ?? '0'
-  const allowed = BigInt(`0x${mask.replaceAll(',', '')}`)
-    .toString(2)
-    .replaceAll('0', '').length
+  const allowed = coreMaskHere(root).toString(2).replaceAll('0', '').length
   return Math.min(quota, Math.max(usable, allowed))
+}
+
+/** The affinity of this process, with one bit for each core. It is 0 on systems other than Linux. */
+export function coreMaskHere(root = '/'): bigint {
+  const mask = /^Cpus_allowed:\s+(\S+)/m.exec(read(root, 'proc/self/status'))?.[1] ?? '0'
+  return BigInt(`0x${mask.replaceAll(',', '')}`)
 }
 
 /** A sentence for hints: how to give halab more memory than it has now. */

@@ -65,7 +65,7 @@ export const systemPackages: readonly SystemPackage[] = [
   {
     name: 'util-linux',
     use: 'lab',
-    files: ['unshare', 'nsenter', 'setpriv'].map((p) => program(p)),
+    files: ['unshare', 'nsenter', 'setpriv', 'taskset'].map((p) => program(p)),
   },
   { name: 'procps', use: 'lab', files: [program('ps'), program('watch')] },
   { name: 'haproxy', use: 'lab', files: [program('haproxy')] },

@@ -144,8 +144,8 @@ export class RunningLab implements Lab {
     })
     const isCalm = () =>
       this.#status.state === 'ready' && !isBusy({ ...this.#idleness(), attached: 0 })
-    const memoryBytes = () => this.#status.memoryBytes
-    this.#spares = sparesOf({ run, spec, folder, clock, isCalm, memoryBytes }, this.#over.signal)
+    const now = { isCalm, map: () => this.map(), memoryBytes: () => this.#status.memoryBytes }
+    this.#spares = sparesOf({ run, spec, folder, clock, ...now }, this.#over.signal)
     log.follow((line) => this.#see(line))
   }
 

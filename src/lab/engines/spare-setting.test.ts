@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import { spareSetting } from './spare-setting.ts'
 
 test('a single learner’s lab may have spares on two cores, and with `always` on one', () => {
-  expect(spareSetting('auto', {}, 2)).toBeDefined()
-  expect(spareSetting('auto', {}, 2)).not.toHaveProperty('ignoresCpu')
+  expect(spareSetting(undefined, {}, 2)).toBeDefined()
+  expect(spareSetting('', {}, 2)).not.toHaveProperty('ignoresCpu')
   expect(spareSetting('auto', {}, 1.5)).toBeUndefined()
   expect(spareSetting('always', {}, 1)).toMatchObject({ ignoresCpu: true })
   expect(spareSetting('off', {}, 8)).toBeUndefined()
@@ -20,8 +20,4 @@ test.each([
 
 test('another value of HALAB_SPARE is refused', () => {
   expect(() => spareSetting('0', {})).toThrow('HALAB_SPARE has the invalid value "0"')
-})
-
-test.each([undefined, ''])('with HALAB_SPARE=%j, a lab keeps no spare', (text) => {
-  expect(spareSetting(text, {}, 8)).toBeUndefined()
 })

@@ -27,8 +27,7 @@ export function spareSetting(
   { engine = 'namespaces', inClass, unattended }: Request,
   cores = coresHere(),
 ): SpareSetting | undefined {
-  // On two cores, a spare that boots during a failover slows the lab's writes, so a user has to ask for spares.
-  const mode = text || 'off'
+  const mode = text || 'auto'
   if (!['auto', 'always', 'off'].includes(mode)) {
     throw new HalabError('bad-spare', `HALAB_SPARE has the invalid value ${JSON.stringify(text)}`, {
       hint: 'Set HALAB_SPARE to auto, always or off. With off, a lab keeps no spare, and each reset boots it again.',

@@ -80,6 +80,8 @@ export interface Cluster extends AsyncDisposable {
     host: string,
     port: number,
   ): { readonly socketPath?: string; readonly localAddress?: string }
+  /** A spare boots on half of the cores. Call this when it has booted and is paused. */
+  useAllCores?(): Promise<void>
   /** Makes a spare the cluster in use. The cluster that was in use must have been disposed of. */
   takeOver?(): Promise<void>
   /**

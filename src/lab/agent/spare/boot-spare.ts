@@ -95,6 +95,7 @@ export async function bootSpare(
   await using recorder = await seen.record(booted, topology, signal)
   const renewalMs = 1000 * { ...DEFAULT_TIMERS, ...timers }.retryPeriodSeconds
   const paused = await pauseCluster({ booted, recorder, topology, clock, map: seen.map, renewalMs })
+  await booted.cluster.useAllCores?.()
   signal.throwIfAborted()
   cancel.removeEventListener('abort', abort)
   undo.move()

@@ -10,3 +10,7 @@ export function disturbanceReader({ ignoresCpu }: SpareSetting): (line: Observat
   // Answers and verdicts change nothing in the cluster.
   return (line) => isSign(line) && line.kind !== 'answer' && line.kind !== 'verdict'
 }
+
+/** Whether a Lease may have lost its holder, who would otherwise renew it. */
+export const mayEndLeader = (line: Observation): boolean =>
+  line.kind === 'fault' || (line.kind === 'process' && line.event === 'exit')

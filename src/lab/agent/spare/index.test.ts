@@ -8,6 +8,7 @@ import { SPARE_LIMITS } from './limits.ts'
 import type { SpareRoom } from './room.ts'
 
 const BOOT_MS = 9000
+const LEASE_MS = 15_000
 const { calmMs, lookEveryMs, mostCalmMs } = SPARE_LIMITS
 const UNTIL_BOOTING_MS = calmMs + lookEveryMs
 const UNTIL_READY_MS = UNTIL_BOOTING_MS + BOOT_MS
@@ -39,7 +40,7 @@ function lab() {
   }
   const disturbs = disturbanceReader({ hiddenBytes: 0 })
   const spares = keepSpares(
-    { boot, disturbs, isCalm: () => now.isCalm, room: () => now.room },
+    { boot, disturbs, isCalm: () => now.isCalm, leaseMs: () => LEASE_MS, room: () => now.room },
     over.signal,
   )
   return { now, boots, living, over, spares }
@@ -70,17 +71,29 @@ test.each([
   expect(boots).toEqual([])
 })
 
-test('a process that ends in the lab cancels the boot, and the next one waits longer', async () => {
+test('a process that starts in the lab cancels the boot, and the next one waits longer', async () => {
   const { spares } = lab()
   await pass(UNTIL_BOOTING_MS)
   spares.see({ kind: 'answer', task: 'leader', value: 'cp-1' })
   await pass(0)
   expect(spares.state).toBe('booting')
-  spares.see({ kind: 'process', node: 'cp-1', component: 'etcd', pid: 7, event: 'exit' })
+  spares.see({ kind: 'process', node: 'cp-1', component: 'etcd', pid: 7, event: 'start' })
   await pass(UNTIL_BOOTING_MS)
   expect(spares.state).toBe('none')
   await pass(calmMs)
   expect(spares.state).toBe('booting')
+})
+
+test('no spare boots while the Lease of a killed leader runs out', async () => {
+  const { spares, boots } = lab()
+  const scheduler = { kind: 'process', node: 'cp-1', component: 'kube-scheduler' } as const
+  spares.see({ ...scheduler, pid: 7, event: 'exit' })
+  await pass(1000)
+  spares.see({ ...scheduler, pid: 8, event: 'start' })
+  await pass(LEASE_MS)
+  expect(boots).toEqual([])
+  await pass(UNTIL_BOOTING_MS)
+  expect(boots).toEqual([1])
 })
 
 test('a fault waits until the boot is cancelled, and a spare that is ready outlasts faults', async () => {

@@ -3,13 +3,13 @@
  * addons but not its set-up, so it fits every seed, and the set-up is recorded as after any other boot. This file
  * decides when the lab has a spare.
  *
- * A spare boots at the usual priority, because a process without privileges could not raise its priority again. Instead,
- * the boot is cancelled as soon as anything happens in the lab.
+ * A spare boots on half of the cores, and its boot is cancelled as soon as anything happens in the lab.
  */
 import type { SiteNumber } from '../../engines/namespaces/site.ts'
 import type { SpareState } from '../../../wire/agent-api.ts'
 import type { Observation } from '../../../wire/evidence.ts'
 import type { Spare } from './boot-spare.ts'
+import { mayEndLeader } from './disturbs.ts'
 import { SPARE_LIMITS } from './limits.ts'
 import type { SpareRoom } from './room.ts'
 
@@ -18,6 +18,8 @@ export interface SpareParts {
   boot(site: SiteNumber, signal: AbortSignal): Promise<Spare>
   /** Whether the lab is ready, without an active fault or a timed task. */
   isCalm(): boolean
+  /** For how long the longest Lease of the lab stays valid without a renewal. */
+  leaseMs(): number
   room(): SpareRoom
   /** Whether this line of evidence shows that something happens in the lab. It is called with every line. */
   disturbs(line: Observation): boolean
@@ -56,8 +58,9 @@ export function keepSpares(parts: SpareParts, over: AbortSignal): Spares {
       })
       .finally(() => (work = undefined))
   }
-  const disturb = () => {
-    calmSinceMs = performance.now()
+  /** `forMs`: for how long the disturbance may last without any further sign. */
+  const disturb = (forMs = 0) => {
+    calmSinceMs = Math.max(calmSinceMs, performance.now() + forMs)
     booting?.abort()
   }
 
@@ -97,7 +100,8 @@ export function keepSpares(parts: SpareParts, over: AbortSignal): Spares {
       return ready ? 'ready' : booting ? 'booting' : 'none'
     },
     see(line) {
-      if (parts.disturbs(line)) disturb()
+      // While the Lease of a lost leader runs out, nothing happens, but the learner is measuring the failover.
+      if (parts.disturbs(line)) disturb(mayEndLeader(line) ? parts.leaseMs() : 0)
     },
     async giveWay() {
       disturb()
@@ -106,6 +110,7 @@ export function keepSpares(parts: SpareParts, over: AbortSignal): Spares {
     async take() {
       const spare = ready
       ready = undefined
+      calmSinceMs = performance.now()
       calmMs = SPARE_LIMITS.calmMs
       try {
         await spare?.resume()

@@ -5,10 +5,11 @@ export const SPARE_LIMITS = {
   /** How often the agent checks whether it should boot or drop a spare. */
   lookEveryMs: 2000,
   /**
-   * A spare boots when nothing has happened in the lab for this long. The time doubles whenever a spare is dropped, so
-   * that a learner who works without a break does not cause one wasted boot after another.
+   * A spare boots when nothing has happened in the lab for this long. A lab's last Pods become ready a few seconds
+   * after the lab, and would cancel an earlier boot. The time doubles whenever a spare is dropped, so that a learner
+   * who works without a break does not cause one wasted boot after another.
    */
-  calmMs: 5000,
+  calmMs: 10_000,
   mostCalmMs: 60_000,
   /** A spare boots only if this many cores were idle since the last check. */
   idleCores: 1,

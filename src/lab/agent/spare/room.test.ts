@@ -5,7 +5,7 @@ import { watchRoom } from './room.ts'
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
 
-const USUAL = { freeBytes: 6e9, idleCores: 1.7, labBytes: 0.95e9, hiddenBytes: 0 }
+const USUAL = { freeBytes: 6e9, idleCores: 1.7, labBytes: 1.3e9, hiddenBytes: 0 }
 
 function roomWith(change: Partial<typeof USUAL> & { readonly ignoresCpu?: true }) {
   const { freeBytes, idleCores, labBytes, ...setting } = { ...USUAL, ...change }

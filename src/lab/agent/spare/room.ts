@@ -1,7 +1,6 @@
 /** Whether the machine has the memory and the CPU for a spare. A lab sees the same values in /proc as the host. */
 import { cpus } from 'node:os'
 import { meminfo } from '../../engines/namespaces/swap/meminfo.ts'
-import { ROOM_LIMITS } from '../../engines/room.ts'
 import type { SpareSetting } from '../../engines/spare-setting.ts'
 import { SPARE_LIMITS } from './limits.ts'
 
@@ -20,12 +19,12 @@ const THIS_MACHINE: SpareMachine = {
 }
 
 /**
- * Returns a function that reports the room, with the CPU that was idle since its last call. `labBytes` returns the memory
- * of the lab in use, or null if that has not been measured.
+ * Returns a function that reports the room, with the CPU that was idle since its last call. `spareBytes` returns the
+ * memory that a spare would take.
  */
 export function watchRoom(
   { hiddenBytes, ignoresCpu }: SpareSetting,
-  labBytes: () => number | null,
+  spareBytes: () => number,
   machine = THIS_MACHINE,
 ): () => SpareRoom {
   const sample = () => ({ atMs: performance.now(), idleMs: machine.idleMs() })
@@ -37,7 +36,7 @@ export function watchRoom(
     if (leftBytes < 0) return 'none'
     const idleCores = (last.idleMs - before.idleMs) / (last.atMs - before.atMs)
     const hasCpu = ignoresCpu || idleCores >= SPARE_LIMITS.idleCores
-    const neededBytes = Math.max(labBytes() ?? 0, ROOM_LIMITS.labBytes) + SPARE_LIMITS.marginBytes
+    const neededBytes = spareBytes() + SPARE_LIMITS.marginBytes
     return hasCpu && leftBytes >= neededBytes ? 'to-boot' : 'to-keep'
   }
 }

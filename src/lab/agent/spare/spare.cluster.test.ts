@@ -79,6 +79,10 @@ describe.each(['drain-blocked', 'lease-holders'])('%s', (lab) => {
     expect(counts(after)).toEqual(counted)
     expect(await agent().get('/v1/terminals')).toMatchObject([{ id, exited: false }])
     expect(await halab.on(NAME, 'workstation', 'ls; kubectl get configmaps')).not.toContain('old')
+    // The spare has booted on half of the cores, and may use all of them now.
+    const masks = 'grep -hs Cpus_allowed: /proc/[0-9]*/task/*/status | sort -u'
+    for (const node of ['cp-1', 'w-1'])
+      expect((await halab.on(NAME, node, masks)).trim().split('\n')).toHaveLength(1)
     expect(await solve(lab)).toEqual(cold)
     const lines = await halab.evidence(NAME)
     expect(lines.slice(0, before.length)).toEqual(before)

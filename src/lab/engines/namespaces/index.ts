@@ -10,6 +10,7 @@ import { AGENT_ADDRESS, KUBERNETES_LIBEXEC, SPARE_FOLDERS } from '../../blueprin
 import type { NodeSummary } from '../../../wire/lab.ts'
 import { hasKubelet, layout, podCidr } from '../../blueprint/layout.ts'
 import type { Cluster, Engine } from '../types.ts'
+import { allowAllCores, onHalfOfCores } from './half-cores.ts'
 import {
   addAgentAddress,
   applyCuts,
@@ -41,6 +42,7 @@ export const namespacesEngine = (site: Site): Engine => ({
     const apply = (all: readonly Cut[]) =>
       applyCuts(all.map(({ from, to }) => ({ from: site.idOf(from), to: site.idOf(to) })))
     const summaries = layout(topology)
+    let prefix = site.side ? onHalfOfCores() : []
     const nodes = new Map(
       summaries.map((summary) => [
         summary.name,
@@ -48,6 +50,7 @@ export const namespacesEngine = (site: Site): Engine => ({
           topology,
           io,
           site,
+          prefix: () => prefix,
           routes: (of) => podRoutes(of, summaries),
           async cut(node, from, direction) {
             const others =
@@ -76,7 +79,11 @@ export const namespacesEngine = (site: Site): Engine => ({
     const scan = scanProcesses(nodes, io)
     signal.addEventListener('abort', () => scan.stop(), { once: true })
     await Promise.all([...nodes.values()].map((node) => prepareFolders(node)))
-    return { ...cluster(nodes, scan, site), swap: createSwap(signal) }
+    const useAllCores = async () => {
+      prefix = []
+      await allowAllCores([...nodes.values()].flatMap((node) => node.pids()))
+    }
+    return { ...cluster(nodes, scan, site), swap: createSwap(signal), useAllCores }
   },
 })
 

@@ -54,6 +54,8 @@ export interface NodeContext {
   readonly topology: Topology
   readonly io: EngineIo
   readonly site: Site
+  /** Returns the prefix for the command of a component or container that starts now. */
+  prefix(): readonly string[]
   /** `ip route` arguments for reaching the Pods of the other nodes. */
   routes(of: NodeSummary): readonly string[]
   /** Drops all frames between two nodes until `reconnect` is called. */
@@ -343,11 +345,12 @@ export class NamespaceNode implements Node {
   async start(spec: ProcessSpec): Promise<RunningProcess> {
     const { sandbox, pods } = this.#on()
     const { pidsOf } = spec
-    const tracked = await startTracked(spec, {
+    const place = {
       first: sandbox.pid,
       place: spec.sandbox ? pods.pidOf(spec.sandbox.id) : sandbox.pid,
       ...(pidsOf && { pidsOf: pidsOf === 'node' ? sandbox.pid : this.#outerPid(pidsOf) }),
-    })
+    }
+    const tracked = await startTracked(spec, place, this.#context.prefix())
     this.#processes.add(tracked)
     const seen = { node: this.name, component: spec.component, pid: tracked.pid }
     this.#context.io.process({ ...seen, event: 'start' })

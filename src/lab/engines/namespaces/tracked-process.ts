@@ -40,9 +40,11 @@ interface Place {
   readonly pidsOf?: number
 }
 
+/** `prefix` is a command that runs on the node, and becomes the program without forking. */
 export async function startTracked(
   { mounts = [], cwd = '/', env, argv, ...spec }: Omit<ProcessSpec, 'pidsOf'>,
   { first, place, pidsOf }: Place,
+  prefix: readonly string[] = [],
 ): Promise<TrackedProcess> {
   const isContainer = mounts.length > 0 || pidsOf !== undefined
   const isAlone = isContainer && pidsOf === undefined
@@ -51,6 +53,7 @@ export async function startTracked(
     'nsenter',
     [
       ...nsenter.whole(place, pidsOf),
+      ...prefix,
       ...(isContainer ? inContainer(mounts, isAlone) : []),
       ...program.argv,
     ],
