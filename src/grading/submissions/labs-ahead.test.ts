@@ -1,12 +1,17 @@
-import { expect, test } from 'vitest'
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { type LabSource, supplyLabs } from './labs-ahead.ts'
+import { GRADE_LIMITS } from './limits.ts'
 import type { SubmissionLab } from './run-work.ts'
 
 const named = (name: string) => ({ name }) as SubmissionLab
+const look = () => vi.advanceTimersByTimeAsync(GRADE_LIMITS.aheadEveryMs)
+
+beforeEach(() => void vi.useFakeTimers())
+afterEach(() => void vi.useRealTimers())
 
 /** A supply whose labs ahead boot until the test lets them `finish`. The machine boots one lab at a time. */
 function supplyOf(own: Partial<LabSource>) {
-  const ahead: { finish(): Promise<void>; isHarmed: boolean; isEnded: boolean }[] = []
+  const ahead: { finish(): Promise<unknown>; isHarmed: boolean; isEnded: boolean }[] = []
   const supply = supplyLabs({
     needed: 10,
     mostAhead: 1,
@@ -15,13 +20,11 @@ function supplyOf(own: Partial<LabSource>) {
     start: async () => named('new'),
     startAhead() {
       const name = `ahead-${ahead.length}`
-      const boot = Promise.withResolvers<void>()
       const lab = {
         isBooting: true,
         isHarmed: false,
         isEnded: false,
-        booted: boot.promise,
-        finish: () => ((lab.isBooting = false), boot.resolve(), boot.promise),
+        finish: () => ((lab.isBooting = false), look()),
         take: async () => (lab.isHarmed ? Promise.reject(new Error('harmed')) : named(name)),
         [Symbol.asyncDispose]: async () => void (lab.isEnded = true),
       }
@@ -30,7 +33,8 @@ function supplyOf(own: Partial<LabSource>) {
     },
     ...own,
   })
-  return { supply, ahead, take: async () => (await supply.take()).name }
+  const take = async () => (await supply.take().finally(look)).name
+  return { supply, ahead, take }
 }
 
 test('each submission after the first gets a lab that has booted ahead, and none boots after the last', async () => {
@@ -47,6 +51,16 @@ test.each<Partial<LabSource>>([{ mostAhead: 0 }, { hasRoom: () => false }])(
     expect(ahead).toEqual([])
   },
 )
+
+test('a lab boots ahead as soon as the machine has room, while the submission still runs', async () => {
+  let isBusy = true
+  const { ahead, take } = supplyOf({ hasRoom: () => !isBusy })
+  await take()
+  expect(ahead).toHaveLength(0)
+  isBusy = false
+  await look()
+  expect(ahead).toHaveLength(1)
+})
 
 test('a lab boots ahead only after the boots that submissions wait for, and after the last lab ahead', async () => {
   const slow = Promise.withResolvers<SubmissionLab>()

@@ -1,11 +1,10 @@
 /** Hands out the labs for submissions, and boots the next ones while the present submissions run. */
+import { GRADE_LIMITS } from './limits.ts'
 import type { SubmissionLab } from './run-work.ts'
 
 /** A lab that was started before a submission needed it. Disposing of it ends the lab, even during its boot. */
 export interface LabAhead extends AsyncDisposable {
   readonly isBooting: boolean
-  /** Resolves when the boot is over, whether it has succeeded or not. */
-  readonly booted: Promise<void>
   /** Resolves when the lab is ready. If it is not as good as a new lab, this ends the lab and rejects. */
   take(): Promise<SubmissionLab>
 }
@@ -16,7 +15,7 @@ export interface LabSource {
   /** How many labs may be ahead at the same time. */
   readonly mostAhead: number
   readonly signal: AbortSignal
-  /** Whether the machine can boot another lab beside this many that are booting. */
+  /** Whether the machine can boot another lab beside this many that are booting. It is called at regular intervals. */
   hasRoom(booting: number): boolean
   start(): Promise<SubmissionLab>
   startAhead(): LabAhead
@@ -35,14 +34,11 @@ export function supplyLabs(source: LabSource): LabSupply {
   /** Labs that submissions are waiting for. */
   let awaited = 0
 
-  function bootAhead(): void {
-    while (!signal.aborted && ahead.length < Math.min(needed, source.mostAhead)) {
-      if (!source.hasRoom(awaited + ahead.filter(({ isBooting }) => isBooting).length)) return
-      const lab = source.startAhead()
-      ahead.push(lab)
-      void lab.booted.then(bootAhead)
-    }
-  }
+  const timer = setInterval(() => {
+    const hasRoom = source.hasRoom(awaited + ahead.filter(({ isBooting }) => isBooting).length)
+    if (hasRoom && !signal.aborted && ahead.length < Math.min(needed, source.mostAhead))
+      ahead.push(source.startAhead())
+  }, GRADE_LIMITS.aheadEveryMs)
 
   async function nextLab(): Promise<SubmissionLab> {
     // What went wrong with a lab before a submission got it must not become the result of this submission.
@@ -56,15 +52,13 @@ export function supplyLabs(source: LabSource): LabSupply {
   }
 
   return {
-    async take() {
+    take() {
       needed -= 1
       awaited += 1
-      const lab = await nextLab().finally(() => (awaited -= 1))
-      bootAhead()
-      return lab
+      return nextLab().finally(() => (awaited -= 1))
     },
     async [Symbol.asyncDispose]() {
-      needed = 0
+      clearInterval(timer)
       await Promise.all(ahead.splice(0).map((lab) => lab[Symbol.asyncDispose]()))
     },
   }

@@ -13,6 +13,8 @@ export const ROOM_LIMITS = {
   reserveBytes: 1.6e9,
   /** A boot uses two cores for most of its time. With fewer cores for each boot, all of them get slower. */
   coresPerBoot: 2,
+  /** A boot that nobody waits for begins only if this many cores were idle. Otherwise it costs more time than it saves. */
+  idleCores: 1,
 } as const
 
 /** Memory of a lab that is one of many and has not been measured. A higher HALAB_GOGC raises it. Throws `bad-gogc`. */

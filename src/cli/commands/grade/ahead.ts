@@ -8,6 +8,7 @@ import { setPriority, tryGroup } from '../../../lab/engines/namespaces/control-g
 import { labBytesOfMany, ROOM_LIMITS, roomFor } from '../../../lab/engines/room.ts'
 import { runFolder } from '../../../lab/engines/runs.ts'
 import { HalabError } from '../../../lib/errors.ts'
+import { idleCoresReader } from '../../../lib/idle-cores.ts'
 import { coresHere, memoryHere } from '../../../lib/resources.ts'
 import { GRADE_LIMITS, type LabAhead } from '../../../grading/submissions/index.ts'
 import type { AgentClient } from '../../../wire/agent-client.ts'
@@ -37,8 +38,13 @@ export function mostAhead(jobs: number, { cores, freeBytes, hasPriorities }: Mac
   return Math.max(0, Math.floor(Math.min(jobs, byMemory, byCores)))
 }
 
-export const hasRoomNow = (booting: number): boolean =>
-  roomFor(labBytesOfMany(), { ...memoryHere(), cores: coresHere(), booting }) === 'free'
+/** Returns a function that says whether another lab can boot, with the CPU that was idle since its last call. */
+export function roomReader(): (booting: number) => boolean {
+  const idleCores = idleCoresReader()
+  return (booting) =>
+    idleCores() >= ROOM_LIMITS.idleCores &&
+    roomFor(labBytesOfMany(), { ...memoryHere(), cores: coresHere(), booting }) === 'free'
+}
 
 export function startAhead(labs: Labs, { hasPriorities }: Machine, signal: AbortSignal): LabAhead {
   const over = new AbortController()
@@ -49,12 +55,11 @@ export function startAhead(labs: Labs, { hasPriorities }: Machine, signal: Abort
     if (hasPriorities) await setPriority(runFolder(name), 'normal')
   }
   let isBooting = true
-  const booted = launched
+  void launched
     .then(({ agent }) => untilBooted(agent, untilOver))
     .catch(() => undefined)
     .finally(() => (isBooting = false))
   return {
-    booted,
     get isBooting() {
       return isBooting
     },

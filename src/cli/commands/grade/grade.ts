@@ -24,7 +24,7 @@ import type { ForCourse } from '../../parsing/course-option.ts'
 import { EXIT } from '../../exit.ts'
 import { type Io, note, print, printJson } from '../../output/io.ts'
 import { mustBeWritable, writeOutput } from '../../output/output-file.ts'
-import { hasRoomNow, machineHere, mostAhead, startAhead } from './ahead.ts'
+import { machineHere, mostAhead, roomReader, startAhead } from './ahead.ts'
 import { prepareLabsFor, startLab } from './labs.ts'
 import { renderList } from './render-list.ts'
 import { renderProgress, renderReport } from './render.ts'
@@ -108,12 +108,12 @@ async function reportOf(
   const machine = await machineHere()
   const most = bootAhead && submissions.length > jobs ? mostAhead(jobs, machine) : 0
   const needed = most > 0 ? await labsNeeded(submissions, { kept, fresh, signal }) : 0
-  if (needed > jobs) note(io, 'The next labs boot while the present submissions run.')
+  if (needed > jobs) note(io, 'Whenever a core is idle, the next lab boots ahead.')
   await using supply = supplyLabs({
     needed,
     mostAhead: most,
     signal,
-    hasRoom: hasRoomNow,
+    hasRoom: roomReader(),
     start: () => startLab(labs, signal),
     startAhead: () => startAhead(labs, machine, signal),
   })

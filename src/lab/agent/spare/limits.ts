@@ -11,8 +11,6 @@ export const SPARE_LIMITS = {
    */
   calmMs: 10_000,
   mostCalmMs: 60_000,
-  /** A spare boots only if this many cores were idle since the last check. */
-  idleCores: 1,
   /** A spare is dropped if less memory is free than a class needs to start one more lab. */
   keptFreeBytes: ROOM_LIMITS.reserveBytes + ROOM_LIMITS.labBytes,
   /** A spare boots only if this much more would stay free, so that it is not dropped again at once. */

@@ -1,7 +1,8 @@
 /** Whether the machine has the memory and the CPU for a spare. A lab sees the same values in /proc as the host. */
-import { cpus } from 'node:os'
 import { meminfo } from '../../engines/namespaces/swap/meminfo.ts'
+import { ROOM_LIMITS } from '../../engines/room.ts'
 import type { SpareSetting } from '../../engines/spare-setting.ts'
+import { idleCoresReader, idleMsHere } from '../../../lib/idle-cores.ts'
 import { SPARE_LIMITS } from './limits.ts'
 
 /** `to-keep`: a spare may stay, but no new one may boot. `none`: the memory of a spare is needed. */
@@ -9,13 +10,12 @@ export type SpareRoom = 'to-boot' | 'to-keep' | 'none'
 
 export interface SpareMachine {
   availableBytes(): number
-  /** For how long all cores together have been idle since the machine started. */
-  idleMs(): number
+  readonly idleMs: typeof idleMsHere
 }
 
 const THIS_MACHINE: SpareMachine = {
   availableBytes: () => meminfo().available,
-  idleMs: () => cpus().reduce((sum, { times }) => sum + times.idle, 0),
+  idleMs: idleMsHere,
 }
 
 /**
@@ -27,15 +27,11 @@ export function watchRoom(
   spareBytes: () => number,
   machine = THIS_MACHINE,
 ): () => SpareRoom {
-  const sample = () => ({ atMs: performance.now(), idleMs: machine.idleMs() })
-  let last = sample()
+  const idleCores = idleCoresReader(machine.idleMs)
   return () => {
-    const before = last
-    last = sample()
+    const hasCpu = idleCores() >= ROOM_LIMITS.idleCores || ignoresCpu
     const leftBytes = machine.availableBytes() - hiddenBytes - SPARE_LIMITS.keptFreeBytes
     if (leftBytes < 0) return 'none'
-    const idleCores = (last.idleMs - before.idleMs) / (last.atMs - before.atMs)
-    const hasCpu = ignoresCpu || idleCores >= SPARE_LIMITS.idleCores
     const neededBytes = spareBytes() + SPARE_LIMITS.marginBytes
     return hasCpu && leftBytes >= neededBytes ? 'to-boot' : 'to-keep'
   }
