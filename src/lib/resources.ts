@@ -3,7 +3,7 @@
  * host, so the limits of the process's control group and of the groups above it count, too (cgroup v1 and v2).
  */
 import { existsSync, readFileSync } from 'node:fs'
-import { availableParallelism, totalmem } from 'node:os'
+import { availableParallelism, cpus, totalmem } from 'node:os'
 import { join } from 'node:path'
 import { isInContainer } from './paths.ts'
 
@@ -69,6 +69,20 @@ export function coresHere(root = '/'): number {
 export function coreMaskHere(root = '/'): bigint {
   const mask = /^Cpus_allowed:\s+(\S+)/m.exec(read(root, 'proc/self/status'))?.[1] ?? '0'
   return BigInt(`0x${mask.replaceAll(',', '')}`)
+}
+
+/** For how long all cores together have been idle since the machine started. */
+export const idleMsHere = (): number => cpus().reduce((sum, { times }) => sum + times.idle, 0)
+
+/** Returns a function that reports how many cores were idle, on average, since its last call. */
+export function idleCoresReader(idleMs = idleMsHere): () => number {
+  const sample = () => ({ atMs: performance.now(), idleMs: idleMs() })
+  let last = sample()
+  return () => {
+    const before = last
+    last = sample()
+    return (last.idleMs - before.idleMs) / (last.atMs - before.atMs)
+  }
 }
 
 /** A sentence for hints: how to give halab more memory than it has now. */

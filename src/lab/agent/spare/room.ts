@@ -2,7 +2,7 @@
 import { meminfo } from '../../engines/namespaces/swap/meminfo.ts'
 import { ROOM_LIMITS } from '../../engines/room.ts'
 import type { SpareSetting } from '../../engines/spare-setting.ts'
-import { idleCoresReader, idleMsHere } from '../../../lib/idle-cores.ts'
+import { idleCoresReader, idleMsHere } from '../../../lib/resources.ts'
 import { SPARE_LIMITS } from './limits.ts'
 
 /** `to-keep`: a spare may stay, but no new one may boot. `none`: the memory of a spare is needed. */
