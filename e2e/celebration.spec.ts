@@ -44,30 +44,30 @@ const done = (page: Page) => page.locator('.lab-done')
 const running = (page: Page) =>
   page.locator('lab-panels').evaluate((panels) => panels.getAnimations({ subtree: true }).length)
 
-test('passing the last task shows a message with a link to the next lesson', async ({
-  page,
-  halab,
-  complaints,
-}) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' })
-  await passLast(page, await halab.link('/start/welcome/'))
-  await expect(done(page).getByRole('status')).toHaveText('The task is passed.')
-  const card = page.getByRole('tabpanel', { name: /^Tasks/ }).locator('article')
-  await expect(card.getByRole('status')).toHaveText('passed: That is where it is.')
-  await expect(page.locator('lab-panels')).toHaveAttribute('data-sweep')
-  expect(await running(page)).toBe(0)
-  for (const colorScheme of ['light', 'dark'] as const) {
-    await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
-    await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme)
-    await expectAccessible(page)
-  }
-  await done(page)
-    .getByRole('link', { name: /^Next lesson: Why high availability/ })
-    .click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Why high availability')
-  // Ignore the error that the browser has logged because this lab refuses terminals.
-  complaints.splice(0)
-})
+test(
+  'passing the last task shows a message with a link to the next lesson',
+  { tag: '@all-pages' },
+  async ({ page, halab, complaints }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' })
+    await passLast(page, await halab.link('/start/welcome/'))
+    await expect(done(page).getByRole('status')).toHaveText('The task is passed.')
+    const card = page.getByRole('tabpanel', { name: /^Tasks/ }).locator('article')
+    await expect(card.getByRole('status')).toHaveText('passed: That is where it is.')
+    await expect(page.locator('lab-panels')).toHaveAttribute('data-sweep')
+    expect(await running(page)).toBe(0)
+    for (const colorScheme of ['light', 'dark'] as const) {
+      await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
+      await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme)
+      await expectAccessible(page)
+    }
+    await done(page)
+      .getByRole('link', { name: /^Next lesson: Why high availability/ })
+      .click()
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Why high availability')
+    // Ignore the error that the browser has logged because this lab refuses terminals.
+    complaints.splice(0)
+  },
+)
 
 test('with motion allowed, passing the last task plays an animation that ends', async ({
   page,

@@ -344,24 +344,25 @@ test('an instructor opens a class, helps, watches with consent, and closes it', 
   await expect(link).toBeHidden()
 })
 
-test('while the server is away, the page says from when its view is', async ({
-  page,
-  complaints,
-}) => {
-  await page.goto(await school.link('/class/'))
-  await expect(page.locator('.opening-form')).toBeVisible()
-  const { code } = await openClass(page, 'HA day')
-  await page.reload()
-  await expect(page.locator('.class-head')).toContainText('HA day')
-  const old = page.locator('.class-old')
-  const back = school.loseServer(6_000)
-  await expect(old).toHaveText(
-    /no connection to the server\. This is the class at \d\d:\d\d:\d\d\.$/,
-  )
-  await back
-  await expect(old).toBeEmpty()
-  await joinClass(new URL(page.url()).origin, code, 'Ann')
-  await expect(page.locator('.seat')).toHaveCount(1)
-  // The browser logs each attempt to reach the server.
-  complaints.splice(0)
-})
+test(
+  'while the server is away, the page says from when its view is',
+  { tag: '@all-pages' },
+  async ({ page, complaints }) => {
+    await page.goto(await school.link('/class/'))
+    await expect(page.locator('.opening-form')).toBeVisible()
+    const { code } = await openClass(page, 'HA day')
+    await page.reload()
+    await expect(page.locator('.class-head')).toContainText('HA day')
+    const old = page.locator('.class-old')
+    const back = school.loseServer(6_000)
+    await expect(old).toHaveText(
+      /no connection to the server\. This is the class at \d\d:\d\d:\d\d\.$/,
+    )
+    await back
+    await expect(old).toBeEmpty()
+    await joinClass(new URL(page.url()).origin, code, 'Ann')
+    await expect(page.locator('.seat')).toHaveCount(1)
+    // The browser logs each attempt to reach the server.
+    complaints.splice(0)
+  },
+)

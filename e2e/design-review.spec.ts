@@ -56,52 +56,60 @@ test('on a phone and without a lab, a review names conflicts and keeps the choic
   await expect(formOf(page, 'factory').getByLabel('etcd members')).toHaveValue('')
 })
 
-test('by keyboard, a provider takes over seven choices, and the design goes to the lab', async ({
-  page,
-  halab,
-}) => {
-  const { id, topology, tasks } = spec
-  const lab = await openFakeLab(page, await halab.link(LESSON), { id, topology, tasks })
-  const form = formOf(page, 'online shop')
-  const send = form.getByRole('button', { name: 'Send to the lab' })
-  await expect(page.locator('lab-task[data-task=shop]')).toContainText('type the design here')
-  await choose(form, { members: '5' })
-  await send.press('Enter')
-  await expect(form.locator('.design-summary')).toContainText('Make these choices first')
-  await expect(form.getByLabel('Who runs the control plane')).toBeFocused()
+test(
+  'by keyboard, a provider takes over seven choices, and the design goes to the lab',
+  { tag: '@all-pages' },
+  async ({ page, halab }) => {
+    const { id, topology, tasks } = spec
+    const lab = await openFakeLab(page, await halab.link(LESSON), { id, topology, tasks })
+    const form = formOf(page, 'online shop')
+    const send = form.getByRole('button', { name: 'Send to the lab' })
+    await expect(page.locator('lab-task[data-task=shop]')).toContainText('type the design here')
+    await choose(form, { members: '5' })
+    await send.press('Enter')
+    await expect(form.locator('.design-summary')).toContainText('Make these choices first')
+    await expect(form.getByLabel('Who runs the control plane')).toBeFocused()
 
-  // Typing the first letters of a value selects it. Tab skips the provider's choices.
-  for (const letters of ['A', '3', 'Da', 'Ch', 'In']) {
-    await page.keyboard.type(letters)
+    // Typing the first letters of a value selects it. Tab skips the provider's choices.
+    for (const letters of ['A', '3', 'Da', 'Ch', 'In']) {
+      await page.keyboard.type(letters)
+      await page.keyboard.press('Tab')
+    }
+    await expect(form.getByText('The provider decides').filter({ visible: true })).toHaveCount(7)
+    await expect(form.locator('.design-summary')).toContainText('The design suits the online shop')
     await page.keyboard.press('Tab')
-  }
-  await expect(form.getByText('The provider decides').filter({ visible: true })).toHaveCount(7)
-  await expect(form.locator('.design-summary')).toContainText('The design suits the online shop')
-  await page.keyboard.press('Tab')
-  await expect(send).toBeFocused()
-  await page.keyboard.press('Enter')
-  // The simulated lab fails every answer.
-  await expect(form.locator('.design-sent')).toContainText('the task is not passed yet')
-  const value = 'control-plane=provider zones=3 backup=daily monitoring=outside setup=code'
-  expect(lab.asked.filter((each) => each.startsWith('tasks/'))).toEqual([
-    `tasks/shop/answer ${JSON.stringify({ value })}`,
-  ])
+    await expect(send).toBeFocused()
+    await page.keyboard.press('Enter')
+    // The simulated lab fails every answer.
+    await expect(form.locator('.design-sent')).toContainText('the task is not passed yet')
+    const value = 'control-plane=provider zones=3 backup=daily monitoring=outside setup=code'
+    expect(lab.asked.filter((each) => each.startsWith('tasks/'))).toEqual([
+      `tasks/shop/answer ${JSON.stringify({ value })}`,
+    ])
 
-  const passed = { id: 'shop', status: 'pass', code: 'ok', message: 'It suits.', points: 2, max: 2 }
-  await page.route('**/tasks/shop/answer', (route) =>
-    route.fulfill({ json: { ...passed, attempts: 2, hints: 0, evidence: [] } }),
-  )
-  await page.keyboard.press('Enter')
-  await expect(form.locator('.design-sent')).toContainText('the task is passed')
-  await expect(page.locator('lab-task[data-task=shop] .pill')).toHaveText('passed')
-  await expectAccessible(page)
+    const passed = {
+      id: 'shop',
+      status: 'pass',
+      code: 'ok',
+      message: 'It suits.',
+      points: 2,
+      max: 2,
+    }
+    await page.route('**/tasks/shop/answer', (route) =>
+      route.fulfill({ json: { ...passed, attempts: 2, hints: 0, evidence: [] } }),
+    )
+    await page.keyboard.press('Enter')
+    await expect(form.locator('.design-sent')).toContainText('the task is passed')
+    await expect(page.locator('lab-task[data-task=shop] .pill')).toHaveText('passed')
+    await expectAccessible(page)
 
-  await choose(form, { setup: 'runbook' })
-  await form.getByRole('listitem').getByRole('link').click()
-  await expect(page.getByRole('heading', { name: 'Infrastructure as code' })).toBeInViewport()
-  await choose(form, { 'control-plane': 'self-managed' })
-  await expect(form.getByLabel('etcd members')).toHaveValue('5')
-})
+    await choose(form, { setup: 'runbook' })
+    await form.getByRole('listitem').getByRole('link').click()
+    await expect(page.getByRole('heading', { name: 'Infrastructure as code' })).toBeInViewport()
+    await choose(form, { 'control-plane': 'self-managed' })
+    await expect(form.getByLabel('etcd members')).toHaveValue('5')
+  },
+)
 
 test('other lessons do not load the form', async ({ page, halab }) => {
   await page.goto(await halab.link('/leader-election/one-acts/'), { waitUntil: 'networkidle' })

@@ -52,41 +52,41 @@ test('a learner waits for a lab, sees the place in the queue, and gets the lab',
   complaints.length = 0
 })
 
-test('a paused lab waits for room on a full machine, and the page says how many labs are idle', async ({
-  page,
-  halab,
-  complaints,
-}) => {
-  const lab = await openFakeLab(page, await halab.link('/start/welcome/'), {
-    topology: { controlPlanes: 3, workers: 2, etcd: 'stacked', balancers: 1 },
-  })
-  const full = (place: number, idle: number) =>
-    queuedForRoom(place, { lacks: 'cpu', labs: 5, idle, own: [] })
-  let error: ErrorBody | null = full(2, 0)
-  await page.route('**/api/runs/*/resume', (route) =>
-    error ? route.fulfill({ status: 409, json: { error } }) : route.fallback(),
-  )
-  await page.getByRole('button', { name: 'Pause', exact: true }).click()
-  const resume = page.getByRole('button', { name: 'Resume', exact: true })
-  await resume.click()
+test(
+  'a paused lab waits for room on a full machine, and the page says how many labs are idle',
+  { tag: '@all-pages' },
+  async ({ page, halab, complaints }) => {
+    const lab = await openFakeLab(page, await halab.link('/start/welcome/'), {
+      topology: { controlPlanes: 3, workers: 2, etcd: 'stacked', balancers: 1 },
+    })
+    const full = (place: number, idle: number) =>
+      queuedForRoom(place, { lacks: 'cpu', labs: 5, idle, own: [] })
+    let error: ErrorBody | null = full(2, 0)
+    await page.route('**/api/runs/*/resume', (route) =>
+      error ? route.fulfill({ status: 409, json: { error } }) : route.fallback(),
+    )
+    await page.getByRole('button', { name: 'Pause', exact: true }).click()
+    const resume = page.getByRole('button', { name: 'Resume', exact: true })
+    await resume.click()
 
-  const waiting = page.locator('lab-waiting')
-  await expect(waiting.getByRole('heading')).toHaveText('Waiting for room for your lab')
-  await expect(waiting.getByRole('status')).toHaveText(/number 2 .* none of them is idle/)
-  error = full(1, 2)
-  await expect(waiting.getByRole('status')).toHaveText(/number 1 .* 2 of them are idle/)
-  await expect(waiting).toContainText('when a learner ends or pauses a lab')
-  await expectAccessible(page)
+    const waiting = page.locator('lab-waiting')
+    await expect(waiting.getByRole('heading')).toHaveText('Waiting for room for your lab')
+    await expect(waiting.getByRole('status')).toHaveText(/number 2 .* none of them is idle/)
+    error = full(1, 2)
+    await expect(waiting.getByRole('status')).toHaveText(/number 1 .* 2 of them are idle/)
+    await expect(waiting).toContainText('when a learner ends or pauses a lab')
+    await expectAccessible(page)
 
-  await waiting.getByRole('button', { name: 'Stop waiting' }).click()
-  await expect(page.locator('.head-state')).toHaveText(/^paused/)
-  await resume.click()
-  await expect(waiting).toBeVisible()
-  error = null
-  await expect(page.locator('lab-live')).toBeVisible()
-  expect(lab.asked.filter((each) => each === 'resume')).toHaveLength(1)
-  complaints.length = 0
-})
+    await waiting.getByRole('button', { name: 'Stop waiting' }).click()
+    await expect(page.locator('.head-state')).toHaveText(/^paused/)
+    await resume.click()
+    await expect(waiting).toBeVisible()
+    error = null
+    await expect(page.locator('lab-live')).toBeVisible()
+    expect(lab.asked.filter((each) => each === 'resume')).toHaveLength(1)
+    complaints.length = 0
+  },
+)
 
 test('a learner who waits in the list of lessons can stop', async ({ page, halab, complaints }) => {
   await fillMachine(page)

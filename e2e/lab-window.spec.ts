@@ -53,16 +53,20 @@ test('a block runs once, in the window that controls the lab', async ({ page, ha
   await run(6)
 })
 
-test('a button in either window brings the lab back to its lesson', async ({ page, halab }) => {
-  await openFakeLab(page, await halab.link('/start/welcome/'), { topology })
-  await prompted(page)
-  for (const where of ['lesson', 'window'] as const) {
-    const own = await openWindow(page)
-    const closed = own.waitForEvent('close')
-    if (where === 'lesson') await page.getByRole('button', { name: 'Bring it back' }).click()
-    else await own.getByRole('button', { name: 'Bring the lab back beside its lesson' }).click()
-    await closed
-    await expect(notice(page)).toBeHidden()
+test(
+  'a button in either window brings the lab back to its lesson',
+  { tag: '@all-pages' },
+  async ({ page, halab }) => {
+    await openFakeLab(page, await halab.link('/start/welcome/'), { topology })
     await prompted(page)
-  }
-})
+    for (const where of ['lesson', 'window'] as const) {
+      const own = await openWindow(page)
+      const closed = own.waitForEvent('close')
+      if (where === 'lesson') await page.getByRole('button', { name: 'Bring it back' }).click()
+      else await own.getByRole('button', { name: 'Bring the lab back beside its lesson' }).click()
+      await closed
+      await expect(notice(page)).toBeHidden()
+      await prompted(page)
+    }
+  },
+)

@@ -128,11 +128,11 @@ const SCREENS = [
   { width: 390, height: 844, colorScheme: 'dark' },
 ] as const
 
-/** The maps that `npm test` looks at. They have the most kinds of parts. */
-const SAMPLE = ['Knative, with webhooks and budgets', 'degraded nodes', 'a lone member']
+/** The map that `npm test` looks at. It has the most kinds of parts. */
+const SAMPLE = 'Knative, with webhooks and budgets'
 
 for (const [name, { says, ...lab }] of Object.entries(LABS)) {
-  const tag = SAMPLE.includes(name) ? [] : '@all-pages'
+  const tag = name === SAMPLE ? [] : '@all-pages'
   test(
     `the map of ${name} fits its space and is accessible`,
     { tag },

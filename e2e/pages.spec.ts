@@ -11,8 +11,8 @@ const SCREENS = [
   { width: 390, height: 844, colorScheme: 'light' },
 ] as const
 
-/** The pages that `npm test` looks at: the front page, two lessons with labs, and a reference page. */
-const SAMPLE = ['/', '/start/welcome/', '/production/design-review/', '/production/glossary/']
+/** The pages that `npm test` looks at: the front page, and a lesson with a lab. */
+const SAMPLE = ['/', '/start/welcome/']
 
 for (const path of PAGES) {
   const tag = SAMPLE.includes(path) ? [] : '@all-pages'

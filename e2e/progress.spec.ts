@@ -98,45 +98,47 @@ test('the page shows which lessons are done, started and open, and where to cont
   await expect(page.locator('.resume-lesson')).toHaveText('Quorum')
 })
 
-test('a lesson is marked as read when its end was visible or the reader opens the next lesson', async ({
-  page,
-}) => {
-  const told = (id: string) =>
-    page.waitForResponse(
-      (response) =>
-        response.url().endsWith(`/progress/lessons/${encodeURIComponent(id)}`) &&
-        response.request().postData() === '{"state":"done"}',
-    )
-  await go(page, '/etcd/stacked/')
-  await expect(page.getByRole('button', { name: 'Start lab' })).toBeVisible()
-  const atItsEnd = told('etcd/stacked')
-  await page.locator('main footer').scrollIntoViewIfNeeded()
-  expect((await atItsEnd).status()).toBe(204)
+test(
+  'a lesson is marked as read when its end was visible or the reader opens the next lesson',
+  { tag: '@all-pages' },
+  async ({ page }) => {
+    const told = (id: string) =>
+      page.waitForResponse(
+        (response) =>
+          response.url().endsWith(`/progress/lessons/${encodeURIComponent(id)}`) &&
+          response.request().postData() === '{"state":"done"}',
+      )
+    await go(page, '/etcd/stacked/')
+    await expect(page.getByRole('button', { name: 'Start lab' })).toBeVisible()
+    const atItsEnd = told('etcd/stacked')
+    await page.locator('main footer').scrollIntoViewIfNeeded()
+    expect((await atItsEnd).status()).toBe(204)
 
-  await go(page, '/start/welcome/')
-  await expect(page.getByRole('button', { name: 'Start lab' })).toBeVisible()
-  const byTheWayOn = told('start/welcome')
-  await page.locator('main a[rel=next]').evaluate((link: HTMLElement) => link.click())
-  expect((await byTheWayOn).status()).toBe(204)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Why high availability')
-  const lessons = () =>
-    page.evaluate(async () => {
-      const progress = (await (await fetch('/api/progress')).json()) as {
-        lessons: { id: string; doneAt: string | null }[]
-      }
-      return progress.lessons.map(({ id, doneAt }) => [id, doneAt !== null])
-    })
-  // The new page reports its visit after its heading has appeared.
-  await expect.poll(lessons).toEqual([
-    ['etcd/stacked', true],
-    ['start/welcome', true],
-    ['start/why-high-availability', false],
-  ])
-  // Open the progress page through the router, from a page that was loaded without the code that the progress page
-  // needs.
-  await page.getByRole('link', { name: /^My progress: / }).click()
-  await expect(lesson(page, 'etcd/stacked').locator('.standing')).toHaveText('started')
-})
+    await go(page, '/start/welcome/')
+    await expect(page.getByRole('button', { name: 'Start lab' })).toBeVisible()
+    const byTheWayOn = told('start/welcome')
+    await page.locator('main a[rel=next]').evaluate((link: HTMLElement) => link.click())
+    expect((await byTheWayOn).status()).toBe(204)
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Why high availability')
+    const lessons = () =>
+      page.evaluate(async () => {
+        const progress = (await (await fetch('/api/progress')).json()) as {
+          lessons: { id: string; doneAt: string | null }[]
+        }
+        return progress.lessons.map(({ id, doneAt }) => [id, doneAt !== null])
+      })
+    // The new page reports its visit after its heading has appeared.
+    await expect.poll(lessons).toEqual([
+      ['etcd/stacked', true],
+      ['start/welcome', true],
+      ['start/why-high-availability', false],
+    ])
+    // Open the progress page through the router, from a page that was loaded without the code that the progress page
+    // needs.
+    await page.getByRole('link', { name: /^My progress: / }).click()
+    await expect(lesson(page, 'etcd/stacked').locator('.standing')).toHaveText('started')
+  },
+)
 
 test('progress can be exported, reset and imported again, and a wrong file changes nothing', async ({
   page,
@@ -187,63 +189,62 @@ test('resetting progress asks for confirmation and clears what the browser store
   await expect(question.getByRole('radio').first()).not.toBeChecked()
 })
 
-test('a learner sees the solution after agreeing that this is noted', async ({
-  page,
-  halab,
-  context,
-  complaints,
-}) => {
-  await context.grantPermissions(['clipboard-read', 'clipboard-write'])
-  await openFakeLab(page, await halab.link('/start/welcome/'), {
-    topology: { controlPlanes: 3, workers: 1, etcd: 'stacked', balancers: 1 },
-    tasks: [{ id: 'find-leader', title: 'Who leads?', points: 1, kind: 'question' }],
-  })
-  await page.getByRole('tab', { name: /^Tasks/ }).click()
-  const solution = page.getByRole('region', { name: 'Solution of the lab' })
-  await expect(solution).toContainText('It becomes available once you have passed the lab')
-  await solution.getByRole('button', { name: 'Show the solution' }).press('Enter')
-  await expect(solution.getByRole('button', { name: 'Not yet' })).toBeFocused()
-  await page.keyboard.press('Escape')
-  await expect(solution.locator('pre')).toBeHidden()
+test(
+  'a learner sees the solution after agreeing that this is noted',
+  { tag: '@all-pages' },
+  async ({ page, halab, context, complaints }) => {
+    await context.grantPermissions(['clipboard-read', 'clipboard-write'])
+    await openFakeLab(page, await halab.link('/start/welcome/'), {
+      topology: { controlPlanes: 3, workers: 1, etcd: 'stacked', balancers: 1 },
+      tasks: [{ id: 'find-leader', title: 'Who leads?', points: 1, kind: 'question' }],
+    })
+    await page.getByRole('tab', { name: /^Tasks/ }).click()
+    const solution = page.getByRole('region', { name: 'Solution of the lab' })
+    await expect(solution).toContainText('It becomes available once you have passed the lab')
+    await solution.getByRole('button', { name: 'Show the solution' }).press('Enter')
+    await expect(solution.getByRole('button', { name: 'Not yet' })).toBeFocused()
+    await page.keyboard.press('Escape')
+    await expect(solution.locator('pre')).toBeHidden()
 
-  await solution.getByRole('button', { name: 'Show the solution' }).click()
-  await solution.getByRole('button', { name: 'Show it' }).click()
-  await expect(solution.locator('pre')).toContainText('lab kill cp-2/kube-scheduler')
-  await expect(solution).toContainText('Solution seen before solving')
-  await solution.getByRole('button', { name: 'Copy' }).click()
-  await expect(solution.getByRole('button', { name: 'Copied' })).toBeVisible()
-  expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/^#!.*bash\n# /)
+    await solution.getByRole('button', { name: 'Show the solution' }).click()
+    await solution.getByRole('button', { name: 'Show it' }).click()
+    await expect(solution.locator('pre')).toContainText('lab kill cp-2/kube-scheduler')
+    await expect(solution).toContainText('Solution seen before solving')
+    await solution.getByRole('button', { name: 'Copy' }).click()
+    await expect(solution.getByRole('button', { name: 'Copied' })).toBeVisible()
+    expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/^#!.*bash\n# /)
 
-  // The learner has already agreed that opening the solution is noted, so the solution now opens without that question.
-  await page.reload()
-  await page.getByRole('tab', { name: /^Tasks/ }).click()
-  await solution.getByRole('button', { name: 'Show the solution' }).click()
-  await expect(solution.locator('pre')).toBeVisible()
-  await expectAccessible(page)
-  await go(page, '/progress/')
-  await expect(lesson(page, 'start/welcome')).toContainText('Solution seen before solving')
-  // Ignore the errors that the browser has logged for requests that only a real lab answers.
-  complaints.splice(0)
-})
+    // The learner has already agreed that opening the solution is noted, so the solution now opens without that question.
+    await page.reload()
+    await page.getByRole('tab', { name: /^Tasks/ }).click()
+    await solution.getByRole('button', { name: 'Show the solution' }).click()
+    await expect(solution.locator('pre')).toBeVisible()
+    await expectAccessible(page)
+    await go(page, '/progress/')
+    await expect(lesson(page, 'start/welcome')).toContainText('Solution seen before solving')
+    // Ignore the errors that the browser has logged for requests that only a real lab answers.
+    complaints.splice(0)
+  },
+)
 
-test('a learner who has passed a lab sees its solution without a note', async ({
-  page,
-  halab,
-  complaints,
-}) => {
-  await importFile(page, LEARNER)
-  await expect(said(page)).toContainText('Imported everything')
-  await openFakeLab(page, await halab.link('/start/welcome/'), {
-    topology: { controlPlanes: 3, workers: 1, etcd: 'stacked', balancers: 1 },
-    tasks: [{ id: 'find-leader', title: 'Who leads?', points: 1, kind: 'question' }],
-  })
-  await page.getByRole('tab', { name: /^Tasks/ }).click()
-  const solution = page.getByRole('region', { name: 'Solution of the lab' })
-  await solution.getByRole('button', { name: 'Show the solution' }).click()
-  await expect(solution.locator('pre')).toContainText('lab kill cp-2/kube-scheduler')
-  await expect(solution).not.toContainText('before solving')
-  complaints.splice(0)
-})
+test(
+  'a learner who has passed a lab sees its solution without a note',
+  { tag: '@all-pages' },
+  async ({ page, halab, complaints }) => {
+    await importFile(page, LEARNER)
+    await expect(said(page)).toContainText('Imported everything')
+    await openFakeLab(page, await halab.link('/start/welcome/'), {
+      topology: { controlPlanes: 3, workers: 1, etcd: 'stacked', balancers: 1 },
+      tasks: [{ id: 'find-leader', title: 'Who leads?', points: 1, kind: 'question' }],
+    })
+    await page.getByRole('tab', { name: /^Tasks/ }).click()
+    const solution = page.getByRole('region', { name: 'Solution of the lab' })
+    await solution.getByRole('button', { name: 'Show the solution' }).click()
+    await expect(solution.locator('pre')).toContainText('lab kill cp-2/kube-scheduler')
+    await expect(solution).not.toContainText('before solving')
+    complaints.splice(0)
+  },
+)
 
 const sheet = (page: Page) => page.getByRole('article', { name: 'Certificate' })
 
@@ -320,17 +321,18 @@ test(
   },
 )
 
-test('without a session, the progress and certificate pages say which link to open', async ({
-  page,
-  complaints,
-}) => {
-  await page.context().clearCookies()
-  for (const path of ['/progress/', '/certificate/']) {
-    await go(page, path)
-    await expect(page.locator('.progress-notice')).toContainText('open the link that')
-    await expect(page.locator('keep-progress, .sheet').first()).toBeHidden()
-    await expectAccessible(page)
-  }
-  // Ignore the errors that the browser has logged for refused requests.
-  complaints.splice(0)
-})
+test(
+  'without a session, the progress and certificate pages say which link to open',
+  { tag: '@all-pages' },
+  async ({ page, complaints }) => {
+    await page.context().clearCookies()
+    for (const path of ['/progress/', '/certificate/']) {
+      await go(page, path)
+      await expect(page.locator('.progress-notice')).toContainText('open the link that')
+      await expect(page.locator('keep-progress, .sheet').first()).toBeHidden()
+      await expectAccessible(page)
+    }
+    // Ignore the errors that the browser has logged for refused requests.
+    complaints.splice(0)
+  },
+)

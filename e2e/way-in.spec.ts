@@ -6,29 +6,30 @@ import { expect, test } from './support/test.ts'
 
 const course = await readCourse(checkoutDir)
 
-test('a route leads through its lessons to its end, and takes as long as they do', async ({
-  page,
-  halab,
-}) => {
-  await page.goto(await halab.link('/'))
-  const route = page.locator('.route', { hasText: 'A provider runs my control plane' })
-  const titles = await route.getByRole('listitem').allInnerTexts()
-  const [, hours = '0', minutes = '0'] =
-    /^(?:(\d+) h)? ?(?:(\d+) min)?$/.exec(await route.locator('.time').innerText()) ?? []
-  await route.getByRole('link').click()
+test(
+  'a route leads through its lessons to its end, and takes as long as they do',
+  { tag: '@all-pages' },
+  async ({ page, halab }) => {
+    await page.goto(await halab.link('/'))
+    const route = page.locator('.route', { hasText: 'A provider runs my control plane' })
+    const titles = await route.getByRole('listitem').allInnerTexts()
+    const [, hours = '0', minutes = '0'] =
+      /^(?:(\d+) h)? ?(?:(\d+) min)?$/.exec(await route.locator('.time').innerText()) ?? []
+    await route.getByRole('link').click()
 
-  const step = page.locator('.route-steps div', { hasText: 'A provider runs my control plane' })
-  let sum = 0
-  for (const [index, title] of titles.entries()) {
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText(title)
-    sum += Number.parseInt(await page.locator('.kicker .minutes').innerText(), 10)
-    if (index === titles.length - 1) break
-    // Only the last part of a split lesson lists the routes.
-    await step.getByRole('link').or(page.locator('main a[rel=next]')).first().click()
-  }
-  await expect(step).toContainText('This route ends here.')
-  expect(sum).toBe(Number(hours) * 60 + Number(minutes))
-})
+    const step = page.locator('.route-steps div', { hasText: 'A provider runs my control plane' })
+    let sum = 0
+    for (const [index, title] of titles.entries()) {
+      await expect(page.getByRole('heading', { level: 1 })).toHaveText(title)
+      sum += Number.parseInt(await page.locator('.kicker .minutes').innerText(), 10)
+      if (index === titles.length - 1) break
+      // Only the last part of a split lesson lists the routes.
+      await step.getByRole('link').or(page.locator('main a[rel=next]')).first().click()
+    }
+    await expect(step).toContainText('This route ends here.')
+    expect(sum).toBe(Number(hours) * 60 + Number(minutes))
+  },
+)
 
 test('a passed lab leads to the next lesson of the chosen route', async ({ page, halab }) => {
   const lab = await openFakeLab(page, await halab.link('/'), {

@@ -61,7 +61,7 @@ export const QUICK: readonly Job[] = [
 export const SUITES: readonly Job[] = [
   vitest('package', 2),
   vitest('install', 8),
-  playwright('browser-pages', 3),
+  playwright('browser-pages', 5),
   vitest('static-site', 3),
   { ...vitest('workflows', 1), needsLabs: false },
   vitest('xapi', 3),
