@@ -17,8 +17,11 @@ export const ROOM_LIMITS = {
   idleCores: 1,
 } as const
 
-/** Memory of a lab that is one of many and has not been measured. A higher HALAB_GOGC raises it. Throws `bad-gogc`. */
-export const labBytesOfMany = (): number => ROOM_LIMITS.labBytes + extraBytesWith(sharedGogc())
+/** Memory of a lab that has not been measured. Without a GOGC, the lab has the small one. */
+export const labBytesWith = (gogc = 0): number => ROOM_LIMITS.labBytes + extraBytesWith(gogc)
+
+/** The same for a lab that is one of many. A higher HALAB_GOGC raises it. Throws `bad-gogc`. */
+export const labBytesOfMany = (): number => labBytesWith(sharedGogc())
 
 /** How much more memory than `labBytes` a playground with this choice counts as. Negative for a small cluster. */
 export const extraBytesOf = (choice: string): number =>

@@ -1,6 +1,5 @@
 /** Connects the rules for spares to a lab and to this machine. */
-import { extraBytesWith } from '../../engines/gogc.ts'
-import { ROOM_LIMITS } from '../../engines/room.ts'
+import { labBytesWith } from '../../engines/room.ts'
 import type { MapState } from '../../../wire/state.ts'
 import { bootSpare, type SparesLab } from './boot-spare.ts'
 import { disturbanceReader } from './disturbs.ts'
@@ -19,8 +18,7 @@ export function sparesOf(lab: Watched, over: AbortSignal): Spares | undefined {
   const { run, spec, isCalm, map, memoryBytes } = lab
   // Empty machines start within a second or two. And a boot beside the lab would show in the latencies that it records.
   if (!run.spare || spec.cluster === 'empty' || spec.recorder?.latency) return undefined
-  const leastBytes = ROOM_LIMITS.labBytes + extraBytesWith(run.gogc ?? 0)
-  const room = watchRoom(run.spare, () => Math.max(memoryBytes() ?? 0, leastBytes))
+  const room = watchRoom(run.spare, () => Math.max(memoryBytes() ?? 0, labBytesWith(run.gogc)))
   const leaseMs = () => 1000 * Math.max(0, ...map().leases.map((lease) => lease.durationSeconds))
   const disturbs = disturbanceReader(run.spare)
   return keepSpares(
