@@ -27,6 +27,8 @@ export interface KubeClientOptions {
   readonly timeoutMs?: number
   /** Resolves when the server is up. Until then, requests do not fail but wait, up to their time limit. */
   readonly serverUp?: Promise<void> | undefined
+  /** Replaces the message of a request that got no response. */
+  readonly wording?: (method: string, path: string, error: KubeNetworkError) => string
 }
 
 export type Query = Readonly<Record<string, string | number | boolean | undefined>>
@@ -127,7 +129,7 @@ export function createKubeClient(options: KubeClientOptions): KubeClient {
       const text = await answer.body.text()
       return { status: answer.statusCode, text, tookMs: performance.now() - sentAt }
     } catch (error) {
-      throw asNetworkError(error, `${method} ${path}`)
+      throw asNetworkError(error, method, path, options)
     } finally {
       deadline.clear()
     }
@@ -168,7 +170,7 @@ export function createKubeClient(options: KubeClientOptions): KubeClient {
       }
     } catch (error) {
       if (signal.aborted) return
-      throw asNetworkError(error, `WATCH ${path}`)
+      throw asNetworkError(error, 'WATCH', path, options)
     } finally {
       ending.clear()
       opening.clear()
@@ -283,9 +285,16 @@ function queryString(query: Query): string {
   return `?${new URLSearchParams(pairs).toString()}`
 }
 
-function asNetworkError(error: unknown, request: string): KubeNetworkError | KubeApiError {
+function asNetworkError(
+  error: unknown,
+  method: string,
+  path: string,
+  { wording }: KubeClientOptions,
+): KubeNetworkError | KubeApiError {
   if (error instanceof KubeApiError || error instanceof KubeNetworkError) return error
-  return new KubeNetworkError(failureReason(error), request, error)
+  const failure = new KubeNetworkError(failureReason(error), `${method} ${path}`, error)
+  if (wording) failure.message = wording(method, path, failure)
+  return failure
 }
 
 function asApiError(status: number, text: string, request: string): KubeApiError {

@@ -9,6 +9,7 @@ import {
 import type { KubeClient } from '../../../lib/kube-client/index.ts'
 import type { NodeFiles } from '../../node/node-files.ts'
 import { readNamedFile } from '../common/setting-files.ts'
+import { asClientGo } from './client-go-errors.ts'
 import type { ApiServer, Credentials } from './kubeconfig.ts'
 
 export interface ApiClientOptions {
@@ -44,10 +45,11 @@ export function createApiClient(options: ApiClientOptions): KubeClient {
     if (connection?.address === address && connection.credentials === credentials)
       return connection.client
     void disconnect()
+    const wording = asClientGo(server, `${address}:${port}`)
     const client = node
       .relay({ host: address, port })
       .then((socketPath) =>
-        createKubeClient({ server, socketPath, ca, ...credentials, timeoutMs, serverUp }),
+        createKubeClient({ server, socketPath, ca, ...credentials, timeoutMs, serverUp, wording }),
       )
     connection = { address, credentials, client }
     client.catch(() => {

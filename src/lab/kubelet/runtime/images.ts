@@ -82,8 +82,6 @@ export function knownImages(
     ['halab.dev/web', web],
     [repositoryOf(HELLO_IMAGE), web],
     ['halab.dev/policy', { entrypoint: [`${programs}/halab-policy`], args: [] }],
-    // This image is for `kubectl debug`. It offers the programs in the node's /usr, like an image full of tools.
-    ['halab.dev/shell', { entrypoint: [], args: ['bash'] }],
     ...CONTROL_PLANE.map((name): [string, Program] => [
       `registry.k8s.io/${name}`,
       installedProgram(name, gogc),
@@ -104,6 +102,10 @@ export function knownImages(
   const linkerd = linkerdImages(programs)
   return (image, invocation = {}) => {
     const repository = repositoryOf(image)
+    // This image is for `kubectl debug` and for scripts. It offers the programs in the node's /usr, like an image full
+    // of tools. A script can behave differently in each version.
+    if (repository === 'halab.dev/shell')
+      return { entrypoint: [], args: ['bash'], env: { IMAGE_TAG: image.split(':')[1] ?? 'latest' } }
     return (
       previous.get(image) ?? table.get(repository) ?? linkerd.get(repository)?.(invocation) ?? null
     )
