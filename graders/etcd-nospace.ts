@@ -9,7 +9,8 @@ import {
   drawFrom,
   fail,
   holdsFor,
-  isAnyOf,
+  isSame,
+  nameGiven,
   judge,
   judgeAnswer,
   pass,
@@ -45,8 +46,8 @@ export const grader = defineGrader({
  */
 function culpritNamed(context: GraderContext): Promise<Verdict> {
   const culprit = culpritName((salt, n) => drawFrom(context.seed, salt, n))
-  return judgeAnswer(context, 'culprit', isAnyOf(culprit), ({ said }) =>
-    said
+  return judgeAnswer(context, 'culprit', nameGiven(), ({ said }) =>
+    isSame(culprit, said)
       ? pass(`${culprit} is large, and etcd keeps every version of it.`)
       : fail('not-the-culprit', 'Another ConfigMap fills etcd.'),
   )

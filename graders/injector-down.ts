@@ -3,6 +3,7 @@ import {
   type Verdict,
   answerIs,
   choice,
+  oneName,
   defineGrader,
   drawFrom,
 } from '../src/grading/index.ts'
@@ -19,7 +20,7 @@ export const grader = defineGrader({
       answerIs(
         context,
         'refused-by',
-        choice(`${INJECTOR}.linkerd.io`, INJECTOR_CONFIGURATION, INJECTOR),
+        oneName(`${INJECTOR}.linkerd.io`, INJECTOR_CONFIGURATION, INJECTOR),
       ),
     'system-goes-on': systemGoesOn,
     cause: explained,

@@ -2,7 +2,7 @@ import {
   type GraderContext,
   type Verdict,
   answerIs,
-  choice,
+  oneName,
   defineGrader,
   fail,
 } from '../src/grading/index.ts'
@@ -33,7 +33,7 @@ function refusedBy(context: GraderContext): Verdict {
       .endpoints('webhook', { namespace: NAMESPACE })
       .some((change) => change.ready.length === 0 && change.ms <= ms)
     return empty
-      ? choice('webhook.serving.knative.dev', 'validation.webhook.serving.knative.dev')
+      ? oneName('webhook.serving.knative.dev', 'validation.webhook.serving.knative.dev')
       : fail(
           'not-seen-yet',
           'When you answered, the webhook still had an endpoint. Stop its Pods first.',

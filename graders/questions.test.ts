@@ -143,7 +143,7 @@ const QUESTIONS: readonly [Grader, string, readonly string[], Record<string, rea
       brokenElection,
       'cause',
       [cause, `"${cause}".`, cause.toUpperCase()],
-      { 'unknown-cause': ['broken', 'forbidden or hasty'] },
+      { 'unknown-cause': ['broken'], 'unclear-answer': ['forbidden or hasty'] },
     ],
     [
       etcdNospace,

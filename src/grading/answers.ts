@@ -6,15 +6,17 @@
 import { HalabError } from '../lib/errors.ts'
 import { unobservable } from './unobservable.ts'
 import type { Answer } from './history.ts'
-import { isSame } from './answers/names.ts'
+import { oneOf } from './answers/names.ts'
 import type { Expectation } from './answers/expectations.ts'
 import { type Reader, type Unread, plain, shown, understand } from './answers/plain.ts'
 import { type Verdict, fail, pass } from './verdict.ts'
 import type { GraderContext } from './check.ts'
 
+export * from './answers/diagnosis.ts'
 export * from './answers/expectations.ts'
 export * from './answers/names.ts'
 export { numberOf, readNumber } from './answers/numbers.ts'
+export { nameGiven } from './answers/phrases.ts'
 export type { Reader, Reading, Unread } from './answers/plain.ts'
 
 /** An answer as its reader understood it. */
@@ -100,10 +102,12 @@ export function answerIs(
     const found = typeof expected === 'function' ? expected(answer) : expected
     if ('status' in found) return found
     const details = { observed: answer.value, expected: found.text }
-    const wrong = found.judge(answer.value)
-    if (wrong?.unread) return notJudged(context, answer, { code: wrong.code, why: wrong.message })
     const choices = choicesOf(context, task)
-    if (wrong && choices.length > 0 && !choices.some((each) => isSame(each, answer.value))) {
+    const chosen = understand(answer.value, oneOf(choices))
+    const wrong =
+      found.judge(answer.value) && found.judge('said' in chosen ? chosen.said : answer.value)
+    if (wrong?.unread) return notJudged(context, answer, { code: wrong.code, why: wrong.message })
+    if (wrong && choices.length > 0 && !('said' in chosen)) {
       const why = `${shown(answer.value)} is not one of the choices.${named(choices)}`
       return notJudged(context, answer, { code: 'unclear-answer', why })
     }

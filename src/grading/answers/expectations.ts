@@ -4,6 +4,7 @@
  */
 import { isSame } from './names.ts'
 import { numberOf, readAny } from './numbers.ts'
+import { nameGiven } from './phrases.ts'
 import { plain, understand } from './plain.ts'
 
 /** A right answer, with which the text of an answer is compared. */
@@ -22,14 +23,17 @@ export interface Wrong {
   readonly unread?: true
 }
 
-/** Expects one of these names. `isSame` decides which differences in spelling do not matter. */
+/** Expects one of these names, alone or in a phrase that has no other name. `isSame` decides which differences in spelling do not matter. */
 export function choice(...right: readonly string[]): Expectation {
   return {
     text: right.join(' or '),
-    judge: (value) =>
-      right.some((each) => isSame(each, value))
+    judge(value) {
+      const name = understand(value, nameGiven())
+      const said = [value, ...('said' in name ? [name.said] : [])]
+      return right.some((each) => said.some((text) => isSame(each, text)))
         ? null
-        : { code: 'wrong-answer', message: 'That is not right.' },
+        : { code: 'wrong-answer', message: 'That is not right.' }
+    },
   }
 }
 
@@ -98,3 +102,17 @@ const words = (text: string): string[] =>
     .split(/[\s,;]+/)
     .map(plain)
     .filter((word) => word !== '')
+
+/** Like `choice`, for a question without choices. An answer that does not give exactly one name is not understood. */
+export function oneName(...right: readonly string[]): Expectation {
+  const expected = choice(...right)
+  return {
+    text: expected.text,
+    judge(value) {
+      const [wrong, name] = [expected.judge(value), understand(value, nameGiven())]
+      return wrong && !('said' in name)
+        ? { code: name.code, message: name.why, unread: true }
+        : wrong
+    },
+  }
+}

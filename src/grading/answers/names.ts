@@ -6,6 +6,7 @@ import type { ListedMember } from '../../wire/evidence.ts'
 import type { NodeSummary } from '../../wire/lab.ts'
 import type { History } from '../history.ts'
 import { agreed, listed } from '../words.ts'
+import { inPhrase } from './phrases.ts'
 import { type Reader, type Unread, bare, plain, shown } from './plain.ts'
 
 /** The node or Pod that an answer names, in whichever form. */
@@ -36,9 +37,21 @@ export interface NodeQuestion {
 
 /**
  * Reads which node an answer names: `cp-1`, `node/CP-1`, `172.30.0.11`, `kube-scheduler-cp-1`, `cp-1_2f3a…`,
- * `cp-1/kube-scheduler`.
+ * `cp-1/kube-scheduler`, `the scheduler on cp-1`.
  */
 export function nodeNamed(history: History, question: NodeQuestion): Reader<Named> {
+  return inPhrase(exactNode(history, question), nameOf, 'nodes')
+}
+
+const nameOf = ({ name }: { readonly name: string }): string => name
+
+/** The machine that a word means, also by its address, by a static Pod, or by the id of its etcd member. */
+export function machineOf(history: History, word: string): string | undefined {
+  const member = membersOf(history).find(({ id }) => isId(word, id))
+  return placeOf(history.machines(), withoutPort(withoutFolders(word)))?.node ?? member?.name
+}
+
+function exactNode(history: History, question: NodeQuestion): Reader<Named> {
   const { component, role = 'control-plane' } = question
   const machines = history.machines()
   return (text) => {
@@ -80,12 +93,6 @@ function notANode(
   machines: readonly NodeSummary[],
   role: NodeSummary['role'],
 ): Unread {
-  const named = bare(text)
-    .split(/[\s,;/]+/)
-    .filter((word) => placeOf(machines, word) !== null)
-  if (named.length > 1) {
-    return { code: 'unclear-answer', why: `${shown(text)} names several nodes. Answer with one.` }
-  }
   const names = machines.filter((each) => each.role === role).map(({ name }) => name)
   const them = `${KINDS[role]}${agreed(names.length, ' is', 's are')}`
   return {
@@ -107,15 +114,16 @@ const KINDS: Readonly<Record<NodeSummary['role'], string>> = {
  * Pod may have been deleted.
  */
 export function podNamed(history: History, namespace: string): Reader<Named> {
-  return (text) => {
+  const pods = history.pods({ namespace, since: 'boot' })
+  const read: Reader<Named> = (text) => {
     const [name = '', ...instance] = (bare(text).split('/').at(-1) ?? '').split('_')
-    const pods = history.pods({ namespace, since: 'boot' })
     if (pods.length > 0 && !pods.some((pod) => pod.name === name)) {
       const why = `There was no Pod ${shown(text)} in the namespace ${namespace} of this lab. Answer with a whole name, as kubectl get pods prints it.`
       return { code: 'not-in-the-lab', why, sources: ['pods'] }
     }
     return { said: { name, instance: instance.length > 0 ? instance.join('_') : null } }
   }
+  return inPhrase(read, nameOf, 'Pods')
 }
 
 export interface NamedMember {
@@ -129,10 +137,10 @@ export interface NamedMember {
 export function memberNamed(history: History): Reader<NamedMember> {
   const isExternal = history.machines().some(({ role }) => role === 'etcd')
   const role = isExternal ? 'etcd' : 'control-plane'
-  const byNode = nodeNamed(history, { component: 'etcd', role })
-  return (text) => {
+  const byNode = exactNode(history, { component: 'etcd', role })
+  const members = membersOf(history)
+  const read: Reader<NamedMember> = (text) => {
     const word = bare(text)
-    const members = membersOf(history)
     const member = members.find(({ id }) => isId(word, id))
     if (member) return { said: member }
     const node = byNode(text)
@@ -144,6 +152,7 @@ export function memberNamed(history: History): Reader<NamedMember> {
     }
     return node
   }
+  return inPhrase(read, nameOf, 'members')
 }
 
 /** All etcd members that were ever in the cluster's member list, or that the recorder has queried. */
@@ -173,13 +182,17 @@ function isId(word: string, id: string): boolean {
  * the form `POD_ADDRESS`.
  */
 export function addressNamed(): Reader<string> {
-  return (text) => {
+  const read: Reader<string> = (text) => {
     const word = withoutPort(withoutFolders(bare(text)).split('_').at(-1) ?? '')
     if (/^\d{1,3}(\.\d{1,3}){3}$/.test(word)) return { said: word }
     const why = `${shown(text)} is not an address. Answer with an address such as 10.1.2.3.`
     return { code: 'unclear-answer', why }
   }
+  return inPhrase(read, String, 'addresses')
 }
+
+/** `The scheduler` and `kube-scheduler` are both `scheduler`. */
+const core = (name: string): string => name.replace(/^(the |kube-)/i, '')
 
 /** Reads which of the `choices` an answer names. `also` contains other names for them. */
 export function oneOf<T extends string>(
@@ -189,13 +202,16 @@ export function oneOf<T extends string>(
     also = {},
   }: { code?: string; also?: Readonly<Record<string, T>> } = {},
 ): Reader<T> {
-  return (text) => {
-    const found = choices.find((choice) => isSame(choice, text))
+  const read: Reader<T> = (text) => {
+    const found =
+      choices.find((choice) => isSame(choice, text)) ??
+      choices.find((choice) => isSame(core(choice), core(text)))
     const other = Object.entries(also).find(([name]) => isSame(name, text))?.[1]
     const said = found ?? other
     if (said !== undefined) return { said }
     return { code, why: `${shown(text)} is not one of ${listed(choices)}.` }
   }
+  return inPhrase(read, String, 'choices')
 }
 
 /**

@@ -69,7 +69,7 @@ export function shown(text: string): string {
 /** Verdicts shorten an answer to this length. It is enough for the lease identity of a Pod. */
 const SHOWN_CHARS = 120
 
-function oneLine(text: string): string {
+export function oneLine(text: string): string {
   return text
     .replaceAll(INVISIBLE, '')
     .replaceAll(DASHES, '-')
