@@ -23,6 +23,7 @@ const VERBS = [
   'hint',
   'answer',
   'start',
+  'stop',
   'nodes',
   'evidence',
   'load',
@@ -145,6 +146,11 @@ async function runVerb(verb: string, words: Words, agent: AgentClient, io: Io): 
     case 'start': {
       const { start } = await import('./commands/lab/start.ts')
       return start(agent, rest, io)
+    }
+    case 'stop': {
+      exactly(0, rest, 'lab stop')
+      const { stop } = await import('./commands/lab/start.ts')
+      return stop(agent, io)
     }
     case 'nodes': {
       exactly(0, rest, 'lab nodes')

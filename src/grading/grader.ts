@@ -13,10 +13,11 @@ export type RunContext = Omit<GraderContext, 'signal' | 'sightings' | 'memory'>
  * `window`: the check must have passed at every grading for `forMs`.
  * `sequence`: several steps must be done, one after another. `inSteps` creates such a check.
  * `during`: a condition must hold during a period. `invariant` creates such a check.
+ * `latest`: the present verdict is shown, but points that were earned stay. This is for tests that can be repeated.
  */
 export type TaskCheck =
   | Check
-  | { readonly mode: 'edge' | 'level' | 'sequence' | 'during'; readonly check: Check }
+  | { readonly mode: 'edge' | 'level' | 'sequence' | 'during' | 'latest'; readonly check: Check }
   | { readonly mode: 'window'; readonly forMs: number; readonly check: Check }
 
 export interface Grader {

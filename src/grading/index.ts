@@ -3,7 +3,9 @@
  * light: every `halab` command that lists labs imports it once for each lab.
  */
 export {
+  type Diagnosis,
   type Expectation,
+  type Failure,
   type Named,
   type NamedMember,
   type NodeQuestion,
@@ -15,6 +17,7 @@ export {
   addressNamed,
   answerIs,
   choice,
+  failureOnMachine,
   inOrder,
   isAnyOf,
   isEmptyAnswer,
@@ -23,10 +26,14 @@ export {
   judgeAnswer,
   judgeLongAnswer,
   lastAnswer,
+  machinesNamed,
   memberNamed,
+  nameGiven,
   nodeNamed,
   number,
   numberOf,
+  oneName,
+  oneNamed,
   oneOf,
   podNamed,
   readNumber,
@@ -80,6 +87,15 @@ export {
   type WorkloadChange,
   createHistory,
 } from './history.ts'
+export { type IncidentSpec, type Story, defineIncident } from './incident/define.ts'
+export { type IncidentGrader, defineIncidentGrader } from './incident/grader.ts'
+export { TEST_HINTS } from './incident/hints.ts'
+export { STABLE_MS } from './incident/limits.ts'
+export { type Need, allStable, firstMet, needsMet, notMet, unmet } from './incident/needs.ts'
+export { type TestSpec, offerTests } from './incident/offer-tests.ts'
+export type { Test } from './incident/test.ts'
+export { type TestRecord, testsOf } from './incident/test-record.ts'
+export { type TestJudge, judgeLastTest } from './incident/test-verdict.ts'
 export {
   type Interval,
   clip,

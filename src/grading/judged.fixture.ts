@@ -16,10 +16,12 @@ export async function judged(
   if (checked === undefined) throw new Error(`no task ${task}`)
   const check = typeof checked === 'function' ? checked : checked.check
   const { status, code } = await check({
-    spec: {},
+    spec: {
+      tasks: [{ id: task, kind: context.history.answers(task).length > 0 ? 'question' : 'do' }],
+    },
     sightings: new Map(),
     now: () => context.history.lastMs,
     ...context,
-  } as GraderContext)
+  } as unknown as GraderContext)
   return `${status} ${code}`
 }

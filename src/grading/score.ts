@@ -27,7 +27,7 @@ export interface GradedTask {
 
 /**
  * The new state after a check returned `verdict` at `now`, by the task's mode. A pass can be lost again in
- * the modes `level` and `window`, but not in the others. In no mode does a task lose points because something
+ * the modes `level`, `window` and `latest`, but its points only in the first two. In no mode does a task lose points because something
  * could not be observed.
  */
 export function applyVerdict(
@@ -39,6 +39,10 @@ export function applyVerdict(
   const mode = typeof check === 'object' ? check.mode : 'edge'
   const latches = mode !== 'level' && mode !== 'window'
   const earned = verdict.points ?? (verdict.status === 'pass' ? max : 0)
+  if (mode === 'latest' && verdict.status === 'fail' && before.points > earned) {
+    const message = `${verdict.message} The points of your earlier test stay.`
+    return { verdict: { ...verdict, message }, points: before.points, passingSince: null }
+  }
   if (latches && before.verdict.status === 'pass') {
     return earned > before.points && verdict.status === 'pass'
       ? { verdict, points: earned, passingSince: before.passingSince }

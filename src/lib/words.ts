@@ -7,6 +7,12 @@ export function counted(n: number, noun: string, plural = `${noun}s`): string {
   return `${n} ${n === 1 ? noun : plural}`
 }
 
+/** `a`, `a and b`, `a, b and c`. */
+export function listed(names: readonly string[]): string {
+  const last = names.at(-1) ?? 'none'
+  return names.length < 2 ? last : `${names.slice(0, -1).join(', ')} and ${last}`
+}
+
 /** The first few of many names: `Ann, Ben, Zoë, Ivo, Kofi and 3 more`. */
 export function someOf(names: readonly string[], shown = 5): string {
   const more = names.length - shown

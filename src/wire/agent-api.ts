@@ -12,6 +12,7 @@
  *   POST /v1/tasks/ID/answer {value}   TaskResult
  *   POST /v1/faults    FaultRequest    FaultReceipt
  *   POST /v1/start     {words}         StartReceipt; starts what the lab's director waits for
+ *   POST /v1/stop                      StartReceipt; gives up the test that is running
  *   GET  /v1/evidence?follow=1&kind=K&from=N&last=N   application/x-ndjson, one Evidence per line; see `firstLineOf`
  *   POST /v1/pause     {by?: 'class'}  {name, state}; `by` is set if the learner's class is over
  *   POST /v1/reset     ResetRequest    {name, state}

@@ -4,6 +4,7 @@
  */
 import type { ObjectObservation } from './evidence-objects.ts'
 import type { FaultName } from './faults.ts'
+import { STORY_TOPIC } from './incident.ts'
 
 export type * from './evidence-objects.ts'
 export type { FaultName }
@@ -39,6 +40,8 @@ export type Observation =
   | CommandObservation
   | NoteObservation
   | DirectorObservation
+  | TypedObservation
+  | FileObservation
 
 export type Actor = 'learner' | 'setup' | 'instructor' | 'schedule'
 
@@ -133,6 +136,12 @@ export interface AppObservation extends Timed {
   readonly sinceMs: number
   /** `ms` at which the last of the combined results was known. */
   readonly untilMs: number
+}
+
+/** The source of a probe's line, such as `app/shop` or `api/lb/write`; undefined for other lines. */
+export function probeOf(line: Observation): string | undefined {
+  if (line.kind === 'api') return `api/${line.target}/${line.op}`
+  return line.kind === 'app' ? `app/${line.target}` : undefined
 }
 
 export interface BalancerObservation {
@@ -278,7 +287,8 @@ export interface FaultObservation extends FromSeat {
  */
 export type SeenFault = 'stopped' | 'no-route' | 'no-answer'
 /** Whether a line is kept from the learner: from the map, the timeline and `lab evidence`. */
-export const isHidden = (line: Observation): boolean => line.kind === 'fault' && !!line.hidden
+export const isHidden = (line: Observation): boolean =>
+  (line.kind === 'fault' && !!line.hidden) || (line.kind === 'note' && line.topic === STORY_TOPIC)
 
 /**
  * A period in which a source could not be observed. What happened then is unknown, which does not mean that nothing
@@ -346,4 +356,20 @@ export interface NoteObservation {
 export interface DirectorObservation extends FromSeat {
   readonly kind: 'director'
   readonly event: 'start' | 'cover' | 'uncover'
+}
+/** A command line that the learner has entered at a shell's prompt, or through `halab exec`. */
+export interface TypedObservation extends FromSeat {
+  readonly kind: 'typed'
+  readonly node: string
+  /** The line as the screen showed it. Empty if it was not echoed, or began with a blank. */
+  readonly text: string
+  /** Set if halab knows that the command changes nothing. */
+  readonly reads?: true
+}
+/** A file on a node has changed while a command of the learner ran. Its content is not recorded. */
+export interface FileObservation {
+  readonly kind: 'file'
+  readonly node: string
+  readonly path: string
+  readonly event: 'created' | 'changed' | 'deleted'
 }

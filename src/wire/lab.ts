@@ -1,6 +1,7 @@
 /** Labs as clients see them. */
 import type { ErrorBody } from '../lib/errors.ts'
 import type { LabState, PausedBy } from './evidence.ts'
+import type { Pager } from './incident.ts'
 import type { TeamSummary } from './teams-api.ts'
 
 export type EngineName = 'namespaces' | 'kind' | 'pods'
@@ -61,6 +62,8 @@ export interface LabSummary {
   /** Says for each engine on which the lab does not run why it does not, in a sentence. */
   readonly notOn?: Readonly<Partial<Record<EngineName, string>>>
   readonly tasks: readonly TaskSummary[]
+  /** Set if the lab is an incident. */
+  readonly pager?: Pager
   /** The choice that builds this lab's cluster in the playground, as a query. */
   readonly choice?: string
 }
@@ -101,6 +104,8 @@ export interface RunSummary {
   readonly notice?: ErrorBody
   /** Set while the lab hides its map and its evidence from the learner: the sentence to show instead. */
   readonly covered?: string
+  /** Set while a test runs, in which nothing may be done by hand. */
+  readonly testing?: true
   /** Set if the lab is an attempt at an exam. Clients then get no verdicts, and 0 as the seed. */
   readonly exam?: { readonly endsAt: string | null }
   /** Set if a command runs scripts in the lab, as `halab grade` does. Its score is not part of anybody's progress. */
@@ -122,6 +127,10 @@ export interface RunSummary {
     readonly awayMs: number
   }
 }
+
+/** Whether the learner has had a shell in this lab. An incident is covered from its start, and has none until it is ready. */
+export const hasOpened = ({ ms, covered }: Pick<RunSummary, 'ms' | 'covered'>): boolean =>
+  ms.ready !== null || (ms.usable !== null && covered === undefined)
 
 /** How the name of a run begins if halab chooses it. Four letters follow. */
 export const runPrefix = (lab: string): string => `${lab.slice(0, 26)}-`

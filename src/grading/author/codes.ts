@@ -136,7 +136,12 @@ export function codesReader(): CodesOfTask {
     const check = nodeAt(source, 'grader', ['tasks', task])
     // If a function creates the check, the whole file is searched.
     const node = check?.isWhole ? check.value : source.program
-    const { texts, named, patterns } = allSaidFrom([{ file: grader, node }])
+    // The function that makes the grader may add verdicts of its own, as `defineIncidentGrader` does.
+    const made = nodeAt(source, 'grader', [])?.value
+    const nodes = made?.type === 'CallExpression' ? [node, made.callee] : [node]
+    const { texts, named, patterns } = allSaidFrom(
+      nodes.map((each) => ({ file: grader, node: each })),
+    )
     const always = runner.texts
     return {
       has: (code) =>

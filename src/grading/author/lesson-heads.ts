@@ -5,14 +5,14 @@ import { join } from 'node:path'
 import { LineCounter, isMap, isScalar, parseDocument } from 'yaml'
 import { didYouMean } from '../../lib/nearest.ts'
 import { readTextFile } from '../../lib/text-file.ts'
+import { labIdsIn } from '../labs/extension.ts'
 import type { Advice } from './advice.ts'
 
 /** Lessons whose front matter cannot be read, or names a lab that does not exist. */
 export async function lessonAdvice(root: string): Promise<Advice[]> {
   const content = join(root, 'content')
   if (!existsSync(content)) return []
-  const entries = await readdir(join(root, 'labs'), { withFileTypes: true })
-  const labs = entries.filter((entry) => entry.isDirectory()).map(({ name }) => name)
+  const labs = await labIdsIn(root)
   const names = (await readdir(content, { recursive: true })).filter((name) => /\.mdx?$/.test(name))
   const found = names.sort().map(async (name) => {
     const file = join('content', name)

@@ -36,7 +36,8 @@ export async function gateRun(agent: AgentClient, signal: AbortSignal): Promise<
     seed,
     results: () => agent.get<Results>('/v1/results?glance'),
     isAtRest: () => agent.get<boolean>('/v1/at-rest?glance'),
-    script: (source, limitMs) => runScript(agent, source, limitMs, signal),
+    script: (input, limitMs) => runBash(agent, { line: RUN_SCRIPT, input, limitMs }, signal),
+    command: (line, limitMs) => runBash(agent, { line, input: '', limitMs }, signal),
     cut: () => agent.post('/v1/cut'),
     async reset() {
       await agent.post('/v1/reset')
@@ -76,10 +77,9 @@ async function untilReady(agent: AgentClient, signal: AbortSignal): Promise<RunS
   }
 }
 
-function runScript(
+function runBash(
   agent: AgentClient,
-  source: string,
-  limitMs: number,
+  { line, input, limitMs }: { line: string; input: string; limitMs: number },
   signal: AbortSignal,
 ): Promise<ScriptEnd> {
   signal.throwIfAborted()
@@ -94,11 +94,11 @@ function runScript(
     socket.once('open', () => {
       const request: ExecRequest = {
         node: 'workstation',
-        argv: ['bash', '-c', RUN_SCRIPT],
+        argv: ['bash', '-c', line],
         timeoutMs: limitMs,
       }
       socket.send(JSON.stringify(request))
-      const bytes = Buffer.from(source)
+      const bytes = Buffer.from(input)
       for (let at = 0; at < bytes.length; at += FRAME_BYTES)
         socket.send(bytes.subarray(at, at + FRAME_BYTES))
       socket.send(JSON.stringify({ eof: true }))

@@ -19,6 +19,8 @@ export interface GateRun extends AsyncDisposable {
   isAtRest(): Promise<boolean>
   /** Runs a script on the workstation as the learner, with `bash -euo pipefail`. */
   script(source: string, limitMs: number): Promise<ScriptEnd>
+  /** Runs one command line there, as `halab exec` does. */
+  command(line: string, limitMs: number): Promise<ScriptEnd>
   /** Returns the lab to its start state, and waits until it is ready again. */
   reset(): Promise<void>
   /** Cuts the agent's own access to the lab, so that nothing can be observed until the next reset. */

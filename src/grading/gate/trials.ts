@@ -12,6 +12,9 @@ export interface Outcome extends Finding {
   readonly atRest?: boolean
 }
 
+/** What follows this line of a script is entered as a command of its own, when the part before it has ended. */
+const BY_HAND = /^# by hand:$/m
+
 export async function tryOut(
   trial: Trial,
   lab: LoadedLab,
@@ -35,7 +38,10 @@ async function act(
   if (trial.kind === 'blinded') await run.cut()
   const script = await scriptOf(trial, lab)
   if (script === undefined) return undefined
-  const { exitCode, output } = await run.script(script, SCRIPT_LIMIT_MS)
+  const [before = '', byHand] = script.split(BY_HAND)
+  let { exitCode, output } = await run.script(before, SCRIPT_LIMIT_MS)
+  if (exitCode === 0 && byHand)
+    ({ exitCode, output } = await run.command(byHand.trim(), SCRIPT_LIMIT_MS))
   return exitCode === 0 ? undefined : { got: 'broken', code: `exit-${exitCode}`, message: output }
 }
 

@@ -80,6 +80,10 @@ function fakeRun(says: Readonly<Record<string, readonly Says[]>>, labs: FakeLabs
       from(source.split('\n').at(-1) ?? '')
       return { exitCode: source.includes('exit 1') ? 1 : 0, output: 'printed' }
     },
+    async command(line) {
+      from(`by hand: ${line}`)
+      return { exitCode: 0, output: '' }
+    },
     async reset() {
       labs.resets += 1
       from('untouched')

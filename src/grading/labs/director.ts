@@ -1,5 +1,6 @@
 /** What a lab can do after its set-up, while the learner works in it. */
 import type { NoteObservation } from '../../wire/evidence.ts'
+import type { Waking } from '../../wire/incident.ts'
 import type { History } from '../history.ts'
 import type { LiveQuery, Observed } from '../live-query.ts'
 import type { SetupContext } from './setup-context.ts'
@@ -40,6 +41,11 @@ export interface Director extends SetupContext {
    * object may or may not exist.
    */
   create(path: string, object: object): Promise<Observed<unknown>>
+  /**
+   * Runs `work` while the learner may only watch. If the learner acts by hand or gives up, the director that `work` got
+   * throws from then on, and the result says what happened. Otherwise the result is null.
+   */
+  whileAsleep(work: (director: Director) => Promise<void>): Promise<Waking | null>
   /** Writes a line of evidence for the timeline and for `history.notes(topic)`. */
   note(topic: string, text: string, values?: NoteObservation['values']): void
   /**

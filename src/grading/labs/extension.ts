@@ -40,5 +40,9 @@ export async function foldersOf(root: string): Promise<readonly string[]> {
 
 export async function labIdsIn(root: string): Promise<readonly string[]> {
   const entries = await readdir(join(root, 'labs'), { withFileTypes: true })
-  return entries.flatMap((entry) => (entry.isDirectory() ? entry.name : [])).sort()
+  // `labs/shared` has the code that several labs use. A course may still have a lab of that name.
+  const isLab = (name: string) => name !== 'shared' || existsSync(join(root, 'labs/shared/lab.ts'))
+  return entries
+    .flatMap((entry) => (entry.isDirectory() && isLab(entry.name) ? entry.name : []))
+    .sort()
 }

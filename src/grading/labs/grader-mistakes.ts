@@ -11,6 +11,7 @@ const MODES: Record<Extract<TaskCheck, { readonly mode: string }>['mode'], true>
   window: true,
   sequence: true,
   during: true,
+  latest: true,
 }
 
 export function mistakesInGrader(grader: unknown, { id, tasks }: LabSpec): SpecMistake[] {

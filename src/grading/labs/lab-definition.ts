@@ -1,6 +1,7 @@
 /** The definition of a lab, which `labs/<id>/lab.ts` exports: pure data, and the functions `setup` and `direct`. */
 import type { Watched } from '../../wire/evidence.ts'
 import type { Addon } from '../../wire/addons.ts'
+import type { Pager } from '../../wire/incident.ts'
 import type { EngineName, LabTimers, TaskSummary, Topology } from '../../wire/lab.ts'
 import type { Director } from './director.ts'
 import type { RecorderWrites, SetupContext } from './setup-context.ts'
@@ -55,6 +56,13 @@ export interface LabSpec {
   }
   /** Set if the seed decides what fails. The page then offers a reset with a new seed. */
   readonly drawsFailure?: boolean
+  /**
+   * Makes the lab an incident: the learner gets a shell only after the set-up, and this pager instead of the map until
+   * the director uncovers the lab. `defineIncident` sets it.
+   */
+  readonly pager?: Pager
+  /** Records the learner's commands and the files that they change, for a debriefing. Incidents always do. */
+  readonly recordsSteps?: boolean
   readonly setup: (context: SetupContext) => Promise<void>
   /**
    * What the lab does while the learner works in it. It starts when the lab is ready, and again after each reset. If it

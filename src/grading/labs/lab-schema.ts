@@ -102,6 +102,11 @@ const lab = object({
     reconnects: z.boolean().optional(),
   }).optional(),
   drawsFailure: z.boolean().optional(),
+  pager: object({
+    alert: object({ name: sentence, summary: sentence }),
+    users: z.array(sentence).min(1, 'must name at least one source'),
+  }).optional(),
+  recordsSteps: z.boolean().optional(),
   setup: z.custom<LabSpec['setup']>((value) => typeof value === 'function', 'must be a function'),
   direct: z
     .custom<NonNullable<LabSpec['direct']>>(

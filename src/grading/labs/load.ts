@@ -127,7 +127,7 @@ export function requireSharedEngine(spec: LabSpec): void {
 
 /** Returns the summary of a lab, which is a row of `halab labs`. */
 export function labSummary(spec: LabSpec): LabSummary {
-  const { id, title, module, minutes, engines, notOn } = spec
+  const { id, title, module, minutes, engines, notOn, pager } = spec
   const tasks = spec.tasks.map(
     ({ id, title, points, kind, choices, answerHelp, sameInEveryRun }) => ({
       id,
@@ -139,7 +139,16 @@ export function labSummary(spec: LabSpec): LabSummary {
       ...(sameInEveryRun && { sameInEveryRun }),
     }),
   )
-  return { id, title, module, minutes, engines, ...(notOn && { notOn }), tasks }
+  return {
+    id,
+    title,
+    module,
+    minutes,
+    engines,
+    ...(notOn && { notOn }),
+    ...(pager && { pager }),
+    tasks,
+  }
 }
 
 async function loadOne(root: string, id: string): Promise<LoadedLab | BrokenLab> {

@@ -25,7 +25,7 @@ function directed(direct: (director: Director) => Promise<void>) {
     passed: () => false,
     record: (observation) => void log.write(Date.now(), observation),
     inTurn: (work) => work(),
-    onCover: () => undefined,
+    onChange: () => undefined,
   })
   async function pauseFor(ms: number): Promise<void> {
     const from = Date.now()

@@ -11,6 +11,7 @@ import {
 } from '../../grading/index.ts'
 import { pause } from '../../lib/polling.ts'
 import type { Observation } from '../../wire/evidence.ts'
+import type { Waking } from '../../wire/incident.ts'
 import { LIMITS } from './limits.ts'
 
 /** What a director needs from its lab. All of it belongs to one epoch. */
@@ -27,13 +28,17 @@ export interface DirectedLab {
   record(observation: Observation): void
   /** Runs power changes, pauses, resets and faults one after another. */
   inTurn<T>(work: () => Promise<T>): Promise<T>
-  /** Called when the cover has changed. */
-  onCover(): void
+  /** Called when `covered` or `isAsleep` has changed. */
+  onChange(): void
 }
 
 export interface Direction {
   /** The sentence that learners see instead of the map and the evidence; undefined while these are not covered. */
   readonly covered: string | undefined
+  /** Whether a test runs, in which the learner may only watch. */
+  readonly isAsleep: boolean
+  /** Ends that test, if there is one. */
+  wake(waking: Waking): void
   /** Passes `lab start` on, and returns the lab's answer. Throws `nothing-to-start`, `start-refused`. */
   start(words: readonly string[], seat?: number): Promise<string>
   /** Resolves when `direct` has returned or was aborted. Rejects with any other error of `direct`. */
@@ -46,6 +51,8 @@ interface Waiting {
   readonly resolve: (words: readonly string[]) => void
 }
 
+type Woken = Error & { readonly waking: Waking }
+
 export function startDirector(
   direct: (director: Director) => Promise<void>,
   lab: DirectedLab,
@@ -53,19 +60,40 @@ export function startDirector(
   const { signal } = lab
   let covered: string | undefined
   let waiting: Waiting | undefined
+  /** Whether something that `lab start` has begun may still be running. */
+  let isBusy = false
+  let sleep: AbortController | undefined
   const setCover = (sentence: string | undefined): void => {
     covered = sentence
     if (signal.aborted) return
     lab.record({ kind: 'director', event: sentence === undefined ? 'uncover' : 'cover' })
-    lab.onCover()
+    lab.onChange()
+  }
+  const setSleep = (next: AbortController | undefined): void => {
+    sleep = next
+    lab.onChange()
   }
 
-  const director: Director = {
-    ...pausable(lab),
+  /** A director whose functions throw once `until` has aborted. */
+  const directorOf = (until: AbortSignal): Director => ({
+    ...pausable({ ...lab, signal: until }),
     history: lab.history,
     query: lab.query,
     now: () => lab.now(),
     passed: (task) => lab.passed(task),
+    async whileAsleep(work) {
+      const waking = new AbortController()
+      const woken = () => (waking.signal.aborted ? (waking.signal.reason as Woken).waking : null)
+      setSleep(waking)
+      try {
+        await work(directorOf(AbortSignal.any([until, waking.signal])))
+      } catch (error) {
+        if (!woken()) throw error
+      } finally {
+        setSleep(undefined)
+      }
+      return woken()
+    },
     untilStart(decide) {
       signal.throwIfAborted()
       const { promise, resolve, reject } = Promise.withResolvers<readonly string[]>()
@@ -75,36 +103,42 @@ export function startDirector(
       return promise.finally(() => signal.removeEventListener('abort', abort))
     },
     note(topic, text, values) {
-      signal.throwIfAborted()
+      until.throwIfAborted()
       lab.record({ kind: 'note', topic, text, ...(values && { values }) })
     },
     cover: setCover,
     uncover: () => setCover(undefined),
-  }
+  })
 
   return {
     get covered() {
       return covered
     },
+    get isAsleep() {
+      return sleep !== undefined
+    },
+    wake: (waking) => sleep?.abort(Object.assign(new Error('the learner woke up'), { waking })),
     async start(words, seat) {
       const asked = waiting
-      if (!asked) throw nothingToStart()
+      if (!asked) throw isBusy ? stillRunning() : nothingToStart()
       const reply: StartReply = await asked.decide(words)
       if ('refuse' in reply) throw new HalabError('start-refused', reply.refuse)
       // Of two requests at the same time, only the first one starts something.
-      if (waiting !== asked) throw nothingToStart()
+      if (waiting !== asked) throw stillRunning()
       waiting = undefined
+      isBusy = true
       lab.record({ kind: 'director', event: 'start', ...(seat && { seat }) })
       asked.resolve(words)
       return reply.accept
     },
     done: (async () => {
       try {
-        await direct(director)
+        await direct(directorOf(signal))
       } catch (error) {
         if (!signal.aborted) throw error
       } finally {
         waiting = undefined
+        isBusy = false
         if (covered !== undefined) setCover(undefined)
       }
     })(),
@@ -114,6 +148,11 @@ export function startDirector(
 export const nothingToStart = (): HalabError =>
   new HalabError('nothing-to-start', 'this lab has nothing to start now', {
     hint: '`lab check` shows what is left to do.',
+  })
+
+const stillRunning = (): HalabError =>
+  new HalabError('nothing-to-start', 'what the last `lab start` began is still running', {
+    hint: 'Wait until it is over. `lab check` shows how far it is.',
   })
 
 /** The functions of a director that stand still while the lab is paused. */

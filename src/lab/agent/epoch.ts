@@ -4,6 +4,7 @@ import type { Cluster } from '../engines/types.ts'
 import { HalabError } from '../../lib/errors.ts'
 import type { History, LiveQuery, SetupContext } from '../../grading/index.ts'
 import { withNeeded } from '../../wire/addons.ts'
+import { INCIDENT_COVER } from '../../wire/incident.ts'
 import { isApart } from '../../wire/map-cuts.ts'
 import type { BootedCluster } from './boot/boot.ts'
 import { booterOf, requestFor } from './boot/by-engine.ts'
@@ -71,12 +72,18 @@ export class Epoch implements AsyncDisposable {
     this.#shared = shared
   }
 
+  /** The sentence that stands instead of the map and the evidence. An incident is covered before its director starts. */
+  get covered(): string | undefined {
+    return this.direction ? this.direction.covered : this.#lab.spec.pager && INCIDENT_COVER
+  }
+
   /** Takes the lab from `booting` to `ready`. A failure is not thrown, but becomes the lab's state. */
   async boot(from: FilesMaker | Spare): Promise<void> {
     const { signal } = this
-    const { spec, terminals } = this.#lab
+    const { spec, terminals, log } = this.#lab
     const { folder, status } = this.#shared
     try {
+      if (spec.pager) log.append({ kind: 'director', event: 'cover' })
       const isSpare = 'adopt' in from
       this.#booting = isSpare ? from.adopt(this.#owner()) : this.#bootCluster(from)
       const booted = await this.#booting
@@ -84,7 +91,7 @@ export class Epoch implements AsyncDisposable {
       this.booted = booted
       if (!isSpare) await untilUsable(booted, signal)
       // Reopen terminals before the state is published, because a page that finds no terminal opens one.
-      await terminals.reopen()
+      if (!spec.pager) await terminals.reopen()
       signal.throwIfAborted()
       status.to('usable')
       // Start the recorder only now. Its first requests take as much CPU time as everything else that makes a lab
@@ -98,6 +105,7 @@ export class Epoch implements AsyncDisposable {
       this.#setup.fromMs = Date.now()
       await spec.setup(this.#actions(booted, 'setup'))
       this.#setup.toMs = Date.now()
+      if (spec.pager) await terminals.reopen()
       signal.throwIfAborted()
       status.to('ready')
       this.#direct(booted)
@@ -152,7 +160,7 @@ export class Epoch implements AsyncDisposable {
       probes: spec.probes ?? [],
       busyLoads: () => this.#injector?.busyLoads() ?? [],
       watch: spec.watch ?? [],
-      edits: spec.module === 'incidents',
+      edits: spec.module === 'incidents' || spec.pager !== undefined,
       record: (observation) => void log.append(observation),
       noRoom: () => log.noRoom,
       writes: spec.recorder?.writes ?? 'on',
@@ -202,7 +210,7 @@ export class Epoch implements AsyncDisposable {
       record: (observation) => void log.append(observation),
       inTurn: (work) => pace.wake().then(() => this.#shared.inTurn(work)),
       // Publish later, because a director may cover the lab before `startDirector` has returned.
-      onCover: () => queueMicrotask(() => status.tell()),
+      onChange: () => queueMicrotask(() => status.tell()),
     })
     this.direction.done.catch((error: unknown) => {
       console.error('the director failed:', error)

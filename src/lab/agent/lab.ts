@@ -16,6 +16,7 @@ import type { MapState } from '../../wire/state.ts'
 import type { BootedCluster } from './boot/boot.ts'
 import type { EvidenceLog } from './evidence-log.ts'
 import type { Exam } from './exam.ts'
+import type { Hands } from './hands/index.ts'
 import type { PauseReason } from './pause-resume.ts'
 import type { Presence } from './presence.ts'
 import type { PrewarmedState } from './prewarmed.ts'
@@ -30,6 +31,7 @@ export interface Lab {
   readonly log: EvidenceLog
   readonly history: History
   readonly exam: Exam
+  readonly hands: Hands
   readonly terminals: Terminals
   readonly grading: GradingSession
   /** Only a run that was started with `tape` has one. */
@@ -40,6 +42,8 @@ export interface Lab {
   node(name: string): Node
   /** Resolves when the lab is not booting, being reset or at rest. Callers that need nodes wait for this. */
   started(): Promise<void>
+  /** Like `started`, but an incident lets the learner in only after its set-up. */
+  open(): Promise<void>
   summary(): RunSummary
   map(): MapState
   fault(request: FaultRequest & FromSeat): Promise<FaultReceipt>
@@ -48,6 +52,8 @@ export interface Lab {
    * `nothing-to-start`, `start-refused`.
    */
   start(words: readonly string[], seat?: number): Promise<string>
+  /** Ends the running test at the learner's request. Throws `no-test`. */
+  giveUp(): void
   pause(by?: PauseReason): Promise<void>
   resume(): Promise<void>
   /**

@@ -28,6 +28,7 @@ import { Epoch } from './epoch.ts'
 import type { EvidenceLog } from './evidence-log.ts'
 import { createExam, type Exam } from './exam.ts'
 import { refusePlugInVain } from './faults.ts'
+import { createHands, type Hands } from './hands/index.ts'
 import { type Idleness, isBusy, isIdle } from './idle.ts'
 import { createLabEvents, type LabEvents } from './lab-events.ts'
 import type { Lab } from './lab.ts'
@@ -55,6 +56,9 @@ interface Parts {
   readonly nodes: readonly NodeSummary[]
 }
 
+/** The states before the set-up has ended. */
+const NOT_SET_UP: readonly LabState[] = ['resetting', 'booting', 'usable']
+
 export class RunningLab implements Lab {
   readonly run: RunFile & { lab: string }
   readonly spec: LabSpec
@@ -62,6 +66,7 @@ export class RunningLab implements Lab {
   readonly history: History
   readonly exam: Exam
   readonly query: LiveQuery
+  readonly hands: Hands
   readonly terminals: Terminals
   readonly presence = createPresence(undefined, () => void this.#pace.wake())
   readonly pool: PrewarmedState | undefined
@@ -124,7 +129,8 @@ export class RunningLab implements Lab {
       more: () => ({
         unwritten: this.#unwritten.now,
         ...(this.#notice.now && { notice: this.#notice.now }),
-        ...(this.#epoch.direction?.covered && { covered: this.#epoch.direction.covered }),
+        ...(this.#epoch.covered && { covered: this.#epoch.covered }),
+        ...(this.#epoch.direction?.isAsleep && { testing: true }),
         ...(this.exam.covered && { covered: this.exam.covered }),
         ...(this.exam.summary && { exam: this.exam.summary }),
         ...(spec.drawsFailure && !whySeedIsFixed(run) && { offersNewSeed: true }),
@@ -138,7 +144,13 @@ export class RunningLab implements Lab {
     })
     this.#epoch = this.#newEpoch()
     this.#pauser = this.#createPauser()
-    this.terminals = createTerminals((name) => this.node(name))
+    this.hands = createHands({
+      recordsSteps: spec.recordsSteps ?? spec.pager !== undefined,
+      record: (observation) => void log.append(observation),
+      wake: (waking) => this.#epoch.direction?.wake(waking),
+      cluster: () => (this.#status.state === 'ready' ? this.booted?.cluster : undefined),
+    })
+    this.terminals = createTerminals((name) => this.node(name), this.hands)
     this.terminals.onChange(() => {
       this.#events.publish({ type: 'terminals', terminals: this.terminals.list() })
     })
@@ -192,6 +204,7 @@ export class RunningLab implements Lab {
       inTurn: (work) => this.#inTurn(work),
       isGraded: (target, op) => this.#gradedProbes.has(`${target}/${op}`),
       onReady: async () => {
+        this.hands.begin()
         if (this.pool) await this.#pauser.keep()
       },
     })
@@ -209,11 +222,18 @@ export class RunningLab implements Lab {
   }
 
   async start(words: readonly string[], seat?: number): Promise<string> {
-    await this.#past(['resetting', 'booting', 'usable'])
+    await this.#past(NOT_SET_UP)
     await this.awake()
     const { direction } = this.#epoch
     if (!direction) throw nothingToStart()
     return direction.start(words, seat)
+  }
+
+  giveUp(): void {
+    const { direction } = this.#epoch
+    if (!direction?.isAsleep)
+      throw new HalabError('no-test', 'no test is running', { hint: '`lab start` begins one.' })
+    direction.wake({ why: 'given-up' })
   }
 
   /** Injects a fault or repairs one. New faults wait until setup has finished, because setup needs every node. */
@@ -235,6 +255,7 @@ export class RunningLab implements Lab {
   }
 
   started = () => this.#pace.wake().then(() => this.#past(['resetting', 'booting']))
+  open = () => this.started().then(() => this.#past(this.spec.pager ? NOT_SET_UP : []))
   unpaused = () => this.#past(['paused'])
 
   /** Resolves when the lab's state is none of `states`. */

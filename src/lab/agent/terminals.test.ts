@@ -2,6 +2,7 @@ import { expect, test, vi } from 'vitest'
 import type { Node } from '../engines/types.ts'
 import { attachFake, createFakePty, type FakePty } from '../terminal/fakes.ts'
 import { createTerminals } from './terminals.ts'
+import { noHands } from './testing/hands.ts'
 
 function create() {
   const ptys: FakePty[] = []
@@ -10,7 +11,7 @@ function create() {
     ptys.push(pty)
     return pty
   }
-  return { ptys, terminals: createTerminals(() => ({ terminal }) as unknown as Node) }
+  return { ptys, terminals: createTerminals(() => ({ terminal }) as unknown as Node, noHands) }
 }
 
 test('only terminals that have ended make room for new ones', async () => {
@@ -53,7 +54,7 @@ test('after a reset each terminal has a new shell, except those opened during th
 
 test('the shell of a team’s member knows the seat, also after a reset', async () => {
   const terminal = vi.fn<Node['terminal']>(async () => createFakePty())
-  const terminals = createTerminals(() => ({ terminal }) as unknown as Node)
+  const terminals = createTerminals(() => ({ terminal }) as unknown as Node, noHands)
   await terminals.open('cp-1', 7)
   await terminals.open('cp-1')
   terminals.closeAll()

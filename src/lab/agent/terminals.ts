@@ -4,6 +4,7 @@ import { HalabError } from '../../lib/errors.ts'
 import type { TerminalSession } from '../terminal/index.ts'
 import type { TerminalSummary } from '../../wire/agent-api.ts'
 import { seatEnvironment, seatOfTerminal, terminalId } from '../../wire/seats.ts'
+import type { Hands } from './hands/index.ts'
 
 export interface Terminals {
   list(): TerminalSummary[]
@@ -35,7 +36,7 @@ interface Entry {
   session: TerminalSession | undefined
 }
 
-export function createTerminals(nodeOf: (name: string) => Node): Terminals {
+export function createTerminals(nodeOf: (name: string) => Node, hands: Hands): Terminals {
   const entries = new Map<string, Entry>()
   const listeners: (() => void)[] = []
   const changed = () => {
@@ -46,9 +47,11 @@ export function createTerminals(nodeOf: (name: string) => Node): Terminals {
   async function begin(entry: Entry): Promise<void> {
     // The terminal emulator is half a megabyte of code, so it is loaded only when a terminal is opened.
     const { createTerminalSession } = await import('../terminal/index.ts')
-    const env = seatEnvironment(seatOfTerminal(entry.id))
+    const seat = seatOfTerminal(entry.id)
+    const env = seatEnvironment(seat)
     const pty = await nodeOf(entry.node).terminal(FIRST_SIZE, undefined, { env })
-    const session = await createTerminalSession({ pty, title: entry.node, size: FIRST_SIZE })
+    const shell = hands.at(entry.node, 'terminal', seat)
+    const session = await createTerminalSession({ pty, shell, title: entry.node, size: FIRST_SIZE })
     entry.session = session
     session.onChange(changed)
     void pty.exited.then(changed)

@@ -60,10 +60,10 @@ _halab_marks() {
   local begin="\\[\\e]133;A;aid=$HOSTNAME:$$\\a\\]" end='\\[\\e]133;B\\a\\]'
   PS1=\${PS1//"$begin"}
   PS1=$begin\${PS1//"$end"}$end
+  [[ $PS0 = *'133;C'* ]] || PS0+='\\e]133;C\\a'
 }
 if [ "$TERM" != dumb ]; then
   PROMPT_COMMAND[1]=_halab_marks
-  PS0='\\e]133;C\\a'
   _halab_marks
 fi
 

@@ -32,6 +32,10 @@ export function withoutAnswers(input: Uint8Array): Uint8Array {
   return Buffer.from(typedText(latin1(input)), 'latin1')
 }
 
+/** Whether a person has pressed a key. An emulator also reports by itself that its window has got or lost the focus. */
+export const hasKeys = (input: Uint8Array): boolean =>
+  typedText(latin1(input)).replace(/\x1b\[[IO]/g, '') !== ''
+
 /** Like `withoutAnswers`, for text. The page uses this, too. */
 export const typedText = (input: string): string => input.replace(ANSWER, '')
 

@@ -2,3 +2,4 @@
 export type { TerminalClient } from './attachment.ts'
 export type { Transport } from './client-stream.ts'
 export { createTerminalSession, type TerminalSession } from './session.ts'
+export type { ShellEvents } from './prompt.ts'

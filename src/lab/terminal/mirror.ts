@@ -5,7 +5,7 @@
 import type { TerminalSize } from '../../wire/terminal.ts'
 import { TERMINAL_LIMITS } from './limits.ts'
 import { followModes } from './mirror-modes.ts'
-import { followPrompt, type Prompt } from './prompt.ts'
+import { followPrompt, type Prompt, type ShellEvents } from './prompt.ts'
 import { followQueries, type Queries } from './queries.ts'
 
 export interface Mirror {
@@ -37,6 +37,7 @@ export interface MirrorEvents {
   title(title: string): void
   /** Called after each chunk. */
   parsed(): void
+  readonly shell?: ShellEvents | undefined
 }
 
 /** Shown above the oldest line, for users who saw more before they reloaded the page. */
@@ -63,7 +64,7 @@ export async function createMirror(size: TerminalSize, events: MirrorEvents): Pr
   terminal.loadAddon(new Unicode11Addon())
   terminal.unicode.activeVersion = '11'
   const modes = followModes(terminal)
-  const prompt = followPrompt(terminal)
+  const prompt = followPrompt(terminal, events.shell)
   const queries = followQueries(terminal)
 
   let title = ''

@@ -10,6 +10,7 @@ import type { Clock } from './clock.ts'
 import { createBackpressure } from './backpressure.ts'
 import { TERMINAL_LIMITS as LIMITS } from './limits.ts'
 import { createMirror, type Mirror } from './mirror.ts'
+import type { ShellEvents } from './prompt.ts'
 import { createFramer, type FrameOf } from './client-stream.ts'
 import { createRing, type Ring } from './ring.ts'
 
@@ -36,6 +37,7 @@ export interface Output {
 }
 
 export interface OutputOptions {
+  readonly shell?: ShellEvents | undefined
   readonly pty: Pty
   readonly clock: Clock
   readonly size: TerminalSize
@@ -72,6 +74,7 @@ export async function createOutput(options: OutputOptions): Promise<Output> {
   let echoDue = false
 
   const mirror = await createMirror(size, {
+    shell: options.shell,
     // Only one emulator answers each query: the controller's or, if there is none, the mirror.
     answer(text) {
       const own = controller()

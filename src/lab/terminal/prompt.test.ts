@@ -62,3 +62,38 @@ test('the shell of a prompt is always a process ID, whatever a program prints', 
     { numRuns: 200 },
   )
 })
+
+/** The lines that are reported as entered while the screen shows `output`. */
+async function enteredIn(output: string): Promise<string[]> {
+  const screen = new headless.Terminal({ cols: 20, rows: 4, allowProposedApi: true })
+  const lines: string[] = []
+  const entered = (line: string, host?: string) => void lines.push(`${host}: ${line}`)
+  followPrompt(screen, { entered, keys() {}, ended() {} })
+  await new Promise<void>((resolve) => screen.write(output, resolve))
+  return lines
+}
+const entering = (typed: string) => `${A}$ ${B}${typed}\r\n\x1b]133;C\x07`
+
+test.each([
+  ['a line that wraps', 'kubectl delete pod web-a --now', 'kubectl delete pod web-a --now'],
+  ['a corrected line', 'rm x\b\b\b\b\x1b[Kls', 'ls'],
+  ['several lines', 'for i in 1 2\r\n> do ls\r\n> done', 'for i in 1 2\ndo ls\ndone'],
+])('%s is reported as the screen shows it', async (_, typed, line) => {
+  expect(await enteredIn(entering(typed))).toEqual([`cp-1: ${line}`])
+})
+
+test('what a program asks for is no command line', async () => {
+  const output = `${entering('read -s word')}Password: \r\n${entering('ls')}`
+  expect(await enteredIn(output)).toEqual(['cp-1: read -s word', 'cp-1: ls'])
+})
+
+test('what a background job has printed at the prompt is no part of the line', async () => {
+  const screen = new headless.Terminal({ cols: 40, rows: 9, allowProposedApi: true })
+  const lines: string[] = []
+  const found = followPrompt(screen, { entered: (line) => lines.push(line), keys() {}, ended() {} })
+  for (const output of [`${A}$ ${B}node/w-1 tainted\r\n`, 'ls \\\r\n', '-l\r\n\x1b]133;C\x07']) {
+    await new Promise<void>((resolve) => screen.write(output, resolve))
+    found.expectKeys()
+  }
+  expect(lines).toEqual(['ls \\\n-l'])
+})

@@ -15,6 +15,7 @@ import {
   type Hello,
   type TerminalClient,
 } from './attachment.ts'
+import { hasKeys } from './answers.ts'
 import { createBlocks } from './blocks.ts'
 import { systemClock, type Clock } from './clock.ts'
 import { createControl, type ControlOptions } from './control.ts'
@@ -22,6 +23,7 @@ import { createInputGate } from './input.ts'
 import { TERMINAL_LIMITS as LIMITS } from './limits.ts'
 import type { Transport } from './client-stream.ts'
 import { createOutput } from './output.ts'
+import type { ShellEvents } from './prompt.ts'
 
 export interface TerminalSession extends Disposable {
   /** Identifies the session. Offsets from a session with another epoch are not valid here. */
@@ -51,15 +53,20 @@ export interface SessionOptions {
   /** Title of the terminal until the program sets one. */
   readonly title: string
   readonly size: TerminalSize
+  /** Receives what is done at the terminal's shell. */
+  readonly shell?: ShellEvents
   readonly clock?: Clock
   readonly instructors?: ControlOptions['instructors']
 }
+
+const CTRL_C = 3
 
 type ControlOp = Extract<TerminalClientMessage, { type: 'control' }>['op']
 
 export async function createTerminalSession(options: SessionOptions): Promise<TerminalSession> {
   const { pty, clock = systemClock, instructors = 'must-ask' } = options
   const epoch = randomUUID()
+  const began = clock.now()
   const attachments = new Set<Attachment>()
   /** How much the clients had typed that are gone, by id. The oldest are forgotten first. */
   const typedBefore = new Map<string, number>()
@@ -102,6 +109,7 @@ export async function createTerminalSession(options: SessionOptions): Promise<Te
     pty,
     clock,
     size: options.size,
+    shell: options.shell,
     title,
     attachments,
     controller: () => find(control.controller?.id),
@@ -186,10 +194,19 @@ export async function createTerminalSession(options: SessionOptions): Promise<Te
   }
 
   // The following functions handle typing and requests for control.
+  /** What is typed before the first prompt waits for it, unless the shell never shows one. */
+  const goesToProgram = () => {
+    const { state } = output.mirror.prompt
+    return state === 'busy' || (state === 'unmarked' && clock.now() - began > LIMITS.firstPromptMs)
+  }
   const type = (bytes: Uint8Array) => {
     if (output.exit) return
     output.expectEcho()
     control.used()
+    if (options.shell && hasKeys(bytes)) {
+      output.mirror.prompt.expectKeys()
+      if (goesToProgram()) options.shell.keys(bytes.length === 1 && bytes[0] === CTRL_C)
+    }
     gate.push(bytes)
     blocks.typed()
   }

@@ -27,7 +27,7 @@ import {
   TERMINAL,
 } from '../input.ts'
 
-const ACTIONS = ['pause', 'resume', 'reset', 'end'] as const
+const ACTIONS = ['pause', 'resume', 'reset', 'end', 'stop'] as const
 
 /** These continue a paused lab. That needs CPU, and for a learner a class that has not ended. */
 const CONTINUES: ReadonlySet<string> = new Set(['resume', 'reset'])

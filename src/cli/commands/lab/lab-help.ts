@@ -8,7 +8,8 @@ export const LAB_HELP = `What you can do to your lab from here:
   lab answer TASK VALUE           answer a question task with a name or a number, in any
                                   form that a tool prints: cp-1, node/cp-1, 14.2 s, 1m5s
   lab answer TASK --file FILE     answer with the text of a file
-  lab start [WORD…]               start the game or the next drill, in labs that have them
+  lab start [WORD…]               start the test, the game or the next drill, in labs that have one
+  lab stop                        give up the test that is running
   lab nodes                       nodes and their addresses
   lab evidence [--follow] [--kind KIND]
                                   what was recorded in this lab: leases, probes, processes, faults.

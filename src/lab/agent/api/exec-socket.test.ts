@@ -10,6 +10,7 @@ import { streamed } from '../../engines/piped.ts'
 import type { Node, StreamedExec } from '../../engines/types.ts'
 import { bashPty } from '../../terminal/testing/bash-pty.ts'
 import { LIMITS } from '../limits.ts'
+import { noHands } from '../testing/hands.ts'
 import { serveExec } from './exec-socket.ts'
 
 let folder: string
@@ -49,7 +50,11 @@ async function connected(lab: Parameters<typeof serveExec>[0]) {
 
 /** Sends more input than the pipes can hold, and returns once the agent has stopped reading. */
 async function flood(...argv: readonly string[]) {
-  const { caller, agent } = await connected({ node: () => node, started: async () => undefined })
+  const { caller, agent } = await connected({
+    node: () => node,
+    hands: noHands,
+    open: async () => undefined,
+  })
   caller.send(JSON.stringify({ node: 'cp-1', argv }))
   for (let i = 0; i < 64; i += 1) caller.send(Buffer.alloc(1 << 16))
   // Before the program has started, the agent pauses the socket, too. So wait until the program is running and the
@@ -69,7 +74,11 @@ test('a program that takes no input is killed soon after its caller disconnects'
 
 test('a command does not run if its caller disconnects before the lab has started', async () => {
   const started = Promise.withResolvers<void>()
-  const { caller, agent } = await connected({ node: () => node, started: () => started.promise })
+  const { caller, agent } = await connected({
+    node: () => node,
+    hands: noHands,
+    open: () => started.promise,
+  })
   caller.send(JSON.stringify({ node: 'cp-1', argv: ['true'] }))
   await vi.waitFor(() => expect(agent.isPaused).toBe(true))
   caller.terminate()
@@ -95,7 +104,7 @@ test('a command waits until the lab has started, then gets a terminal of the req
   const terminal: Node['terminal'] = async (given, script) =>
     bashPty({ size: given, ...(script !== undefined && { script }) })
   const started = Promise.withResolvers<void>()
-  const lab = { node: () => ({ terminal }) as Node, started: () => started.promise }
+  const lab = { node: () => ({ terminal }) as Node, hands: noHands, open: () => started.promise }
   const { caller } = await connected(lab)
   const said: string[] = []
   caller.on('message', (message: Buffer) => said.push(message.toString()))

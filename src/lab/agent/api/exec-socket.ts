@@ -6,6 +6,7 @@ import type { Node, Pty, StreamedExec } from '../../engines/types.ts'
 import { quoted } from '../../../lib/quoted.ts'
 import type { ExecEnd, ExecRequest } from '../../../wire/agent-api.ts'
 import type { TerminalSize } from '../../../wire/terminal.ts'
+import type { ShellEvents } from '../../terminal/index.ts'
 import type { Lab } from '../lab.ts'
 import { LIMITS } from '../limits.ts'
 import { parse } from './routes.ts'
@@ -29,8 +30,9 @@ const HIGH_WATER_BYTES = 1 << 20
 
 type Program = StreamedExec & { resize?(size: TerminalSize): void }
 
-export function serveExec(lab: Pick<Lab, 'node' | 'started'>, socket: WebSocket): void {
+export function serveExec(lab: Pick<Lab, 'node' | 'open' | 'hands'>, socket: WebSocket): void {
   let program: Program | undefined
+  let shell: ShellEvents | undefined
   let asking: NodeJS.Timeout | undefined
   // Send pings while the socket is paused, because only a failed write then shows that the caller has disconnected.
   const stopReading = () => {
@@ -48,9 +50,12 @@ export function serveExec(lab: Pick<Lab, 'node' | 'started'>, socket: WebSocket)
   }
   const begin = async (text: string) => {
     const request = parse(requestSchema, JSON.parse(text)) as ExecRequest
-    await lab.started()
+    await lab.open()
     if (!(await isThere(socket))) return
-    const running = await start(lab.node(request.node), request)
+    const node = lab.node(request.node)
+    shell = lab.hands.at(node.name, 'exec')
+    shell.entered(commandLine(request.argv))
+    const running = await start(node, request)
     program = running
     const { timeoutMs } = request
     let timedOut = false
@@ -70,6 +75,7 @@ export function serveExec(lab: Pick<Lab, 'node' | 'started'>, socket: WebSocket)
     void running.exited.then(({ code, signal }) => {
       clearTimeout(timer)
       program = undefined
+      shell?.ended()
       // Read from the caller again. `onDrain` does not do that if the program has ended while it accepted no input.
       readOn()
       if (socket.readyState === socket.OPEN) end({ exitCode: code, signal, timedOut })
@@ -79,14 +85,16 @@ export function serveExec(lab: Pick<Lab, 'node' | 'started'>, socket: WebSocket)
   }
   const control = (text: string) => {
     const message = parse(controlSchema, JSON.parse(text))
+    if ('resize' in message) return program?.resize?.(message.resize)
+    if (program) shell?.keys()
     if ('eof' in message) program?.end()
-    else if ('resize' in message) program?.resize?.(message.resize)
     else program?.signal(message.signal)
   }
   const take = (frame: RawData, binary: boolean) => {
     const bytes = Buffer.isBuffer(frame) ? frame : Buffer.concat([frame].flat() as Buffer[])
-    if (!binary) control(bytes.toString())
-    else if (program && !program.write(bytes)) stopReading()
+    if (!binary) return control(bytes.toString())
+    if (program) shell?.keys()
+    if (program && !program.write(bytes)) stopReading()
   }
   const guarded = (work: () => void) => {
     try {
@@ -130,6 +138,13 @@ function isThere(socket: WebSocket): Promise<boolean> {
   return new Promise((resolve) => {
     socket.ping(undefined, undefined, (error?: Error) => resolve(!error))
   })
+}
+
+/** The command as a person would have typed it. */
+function commandLine(argv: readonly string[]): string {
+  const [shell = '', option = '', script] = argv
+  if (argv.length === 3 && /^(ba)?sh$/.test(shell) && /^-l?c$/.test(option)) return script ?? ''
+  return argv.map((word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : quoted(word))).join(' ')
 }
 
 async function start(node: Node, { argv, size }: ExecRequest): Promise<Program> {

@@ -89,6 +89,8 @@ export const routes: readonly Route[] = [
   ),
   route('POST', '/v1/faults', BOTH, ({ lab, body, caller, seat }) => {
     const request = parse(faultBody, body)
+    // From a node, a fault may come from a script. From outside, it comes from a person.
+    if (caller === 'host') lab.hands.acted(`${request.fault} ${request.target}`)
     return lab.fault({
       ...request,
       by: caller === 'learner' ? 'learner' : (request.by ?? 'learner'),
@@ -98,6 +100,10 @@ export const routes: readonly Route[] = [
   route('POST', '/v1/start', BOTH, async ({ lab, body, seat }) => ({
     message: await lab.start(parse(startBody, body).words, seat),
   })),
+  route('POST', '/v1/stop', BOTH, ({ lab }) => {
+    lab.giveUp()
+    return { message: 'You have given the test up. The lab repairs its faults now.' }
+  }),
   route('POST', '/v1/pause', HOST, async ({ lab, body }) => {
     await lab.pause(parse(pauseBody, body).by)
     return stateOf(lab)
@@ -128,6 +134,7 @@ export const routes: readonly Route[] = [
   route('GET', '/v1/terminals', HOST, ({ lab }) => lab.terminals.list()),
   route('POST', '/v1/terminals', HOST, async ({ lab, body, seat }) => {
     const { node } = parse(terminalBody, body)
+    if (lab.spec.pager) await lab.open()
     await lab.awake()
     return lab.terminals.open(node, seat)
   }),

@@ -18,6 +18,10 @@ import { routes, splitSeat, type Caller } from './routes.ts'
 import { serveTerminal } from './terminal-socket.ts'
 import { viewOf } from './view.ts'
 
+/** During a test, the evidence would tell a script when and where the trigger strikes. */
+const ONLY_SYMPTOMS =
+  'During a test, the cluster must show you what happens. Real systems have no such log.'
+
 export interface AgentApi extends AsyncDisposable {
   /** Aborts when a client has requested the end of the lab and has been answered. */
   readonly endAsked: AbortSignal
@@ -83,7 +87,11 @@ async function answer(
   if (url.searchParams.has('glance')) lab.presence.glance(client)
   // Do not count requests for `/v1/run` as activity, because every listing of the labs sends one to each lab.
   else if (url.pathname !== '/v1/run') lab.presence.touch(client)
-  const cover = () => (caller === 'learner' ? lab.summary().covered : undefined)
+  const cover = (): string | undefined => {
+    if (caller !== 'learner') return undefined
+    const { covered, testing } = lab.summary()
+    return testing ? ONLY_SYMPTOMS : covered
+  }
   if (['/v1/evidence', '/v1/map'].includes(url.pathname) && cover())
     throw new HalabError('covered', 'the lab hides its evidence for now', { hint: cover() ?? '' })
   if (request.method === 'GET' && url.pathname === '/v1/evidence') {

@@ -6,7 +6,7 @@ import { initialMap } from '../../../evidence/map/lab-map.ts'
 import { HalabError } from '../../../lib/errors.ts'
 import type { AgentEvent } from '../../../wire/agent-api.ts'
 import type { ClientName } from '../../../wire/agent-client.ts'
-import { type Evidence, isHidden } from '../../../wire/evidence.ts'
+import { type Evidence, isHidden, probeOf } from '../../../wire/evidence.ts'
 import { withoutSeed, withoutVerdicts } from '../../../wire/exam.ts'
 import type { RunSummary } from '../../../wire/lab.ts'
 import type { Results } from '../../../wire/results.ts'
@@ -32,6 +32,7 @@ const TELLING: ReadonlySet<Evidence['kind']> = new Set(['verdict', 'command'])
 export function viewOf(lab: Lab, client: ClientName): View {
   const isInExam = () => lab.exam.summary !== undefined && client !== 'relay'
   const isCovered = () => isInExam() && lab.exam.covered !== undefined
+  const isOnPager = (line: Evidence) => lab.spec.pager?.users.includes(probeOf(line) ?? '') ?? false
   const answerTo = (task: string) => lab.history.answers(task).at(-1)?.value
   const view: View = {
     get isInExam() {
@@ -41,7 +42,8 @@ export function viewOf(lab: Lab, client: ClientName): View {
     results: (results) => (isInExam() ? withoutVerdicts(results, answerTo) : results),
     map: (map) => (isCovered() ? initialMap(lab.summary().nodes) : map),
     withholds(line) {
-      if (isCovered()) return line.kind !== 'lab'
+      if (isCovered()) return line.kind !== 'lab' && !isOnPager(line)
+      if (client === 'page' && isHidden(line) && lab.summary().covered) return true
       return isInExam() && (TELLING.has(line.kind) || isHidden(line))
     },
     event(event) {

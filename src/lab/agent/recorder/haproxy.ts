@@ -66,8 +66,8 @@ export async function askHaproxy(node: Node, cluster: Cluster): Promise<Balancer
       kind: 'balancer' as const,
       balancer: node.name,
       server: row.name,
-      // HAProxy considers a server without a health check to be up.
-      up: /^(UP|no check)/.test(row.column('status')),
+      // HAProxy considers a server without a health check to be up. One of weight 0 is up, but gets no connections.
+      up: /^(UP|no check)/.test(row.column('status')) && row.column('weight') !== '0',
       connections: Number(row.column('scur')),
       ...checkOf(row.column('status'), row.column('check_status')),
     },

@@ -25,6 +25,7 @@ import { serveApi } from '../api/server.ts'
 import { labClock } from '../clock.ts'
 import { openEvidenceLog } from '../evidence-log.ts'
 import { createExam } from '../exam.ts'
+import { noHands } from './hands.ts'
 import { createLabEvents } from '../lab-events.ts'
 import type { Lab } from '../lab.ts'
 import { createPresence } from '../presence.ts'
@@ -102,9 +103,12 @@ async function startLab(folder: string, name: string, seed: number) {
     exam,
     grading,
     summary,
+    spec,
+    hands: noHands,
     presence: createPresence(),
     terminals: createTerminals(
       () => ({ terminal: async () => createFakePty() }) as unknown as Node,
+      noHands,
     ),
     map: () => events.map,
     awake: async () => undefined,

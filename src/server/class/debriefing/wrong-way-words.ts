@@ -99,6 +99,7 @@ export const ON_THE_WAY: Readonly<Record<string, readonly string[]>> = {
   'backup-restore': ['not-a-snapshot', 'not-all-restored'],
   'balancer-pair': ['forwards-nowhere', 'standby-lost'],
   'broken-election': ['acts-without-lease', 'candidate-missing', 'not-proven'],
+  'cannot-pay': ['no-answer'],
   'certificates-expire': ['node-left-out', 'not-restarted'],
   'drain-blocked': ['still-there'],
   drills: ['not-healthy-yet', 'not-over-yet', 'not-repaired'],

@@ -7,7 +7,7 @@ import { iso } from '../../../lib/time.ts'
 import type { AgentClient } from '../../../wire/agent-client.ts'
 import { withoutSeed } from '../../../wire/exam.ts'
 import type { Ledger, Work } from '../../../wire/homework-api.ts'
-import type { RunSummary } from '../../../wire/lab.ts'
+import { hasOpened, type RunSummary } from '../../../wire/lab.ts'
 import type { Place } from './book.ts'
 import { openLedger, tooLate, type WorkSources } from './hand-in.ts'
 import { HOMEWORK_LIMITS } from './limits.ts'
@@ -76,7 +76,7 @@ export function createAttempts(sources: WorkSources): Attempts {
     const { ledger, attempt } = found
     const sight = await see(attempt)
     const live = typeof sight === 'object' ? sight : undefined
-    const isUsable = live !== undefined && live.run.ms.usable !== null
+    const isUsable = live !== undefined && hasOpened(live.run)
     const beganAt = attempt.beganAt ?? (isUsable ? iso(askedMs) : null)
     const endMs = attemptEndMs(ledger, place.person, beganAt)
     const endsAt = iso(endMs)
