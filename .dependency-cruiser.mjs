@@ -12,11 +12,13 @@ export const MAY_IMPORT = {
   'src/install/toolchain': ['src/wire'],
   'src/install/setup': ['src/install/toolchain'],
   'src/evidence/map': ['src/wire'],
+  'src/evidence/users': ['src/wire'],
   'src/evidence/recording': ['src/wire', 'src/grading/labs/load.ts'],
   // The page computes a debriefing, too, so this folder imports only those files of the kit that run in a browser.
   'src/evidence/debriefing': [
     'src/wire',
     'src/evidence/recording/index.ts',
+    'src/evidence/users',
     ...['history', 'interval', 'leadership', 'timelines/probed', 'timelines/timeline'].map(
       (name) => `src/grading/${name}.ts`,
     ),
@@ -32,6 +34,7 @@ export const MAY_IMPORT = {
     'src/evidence/recording/index.ts',
     'src/evidence/debriefing/index.ts',
     'src/evidence/debriefing/exercise.ts',
+    'src/evidence/users',
     // The form of the design review judges a design without a lab, by the rules of that lab.
     'labs/design-review/rules/index.ts',
   ],
@@ -236,6 +239,13 @@ export default {
       severity: 'error',
       from: { path: '^src/', pathNot: FOLDERS.map(start) },
       to: {},
+    },
+    {
+      name: 'no-other-lab',
+      comment: 'A lab imports no other lab. Move what both need to labs/shared.',
+      severity: 'error',
+      from: { path: '^labs/([^/]+)/' },
+      to: { path: '^labs/', pathNot: '^labs/($1|shared)/' },
     },
     ...folders,
   ],

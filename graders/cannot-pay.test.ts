@@ -5,6 +5,11 @@ import { judged } from '../src/grading/judged.fixture.ts'
 import { grader } from './cannot-pay.ts'
 
 const [CUT, OFF] = [1, 7]
+const WORKERS = [1, 2].map((n) => ({
+  name: `w-${n}`,
+  role: 'worker' as const,
+  address: `172.30.0.2${n}`,
+}))
 
 it('uses seeds that have both failures on w-2', () => {
   expect([CUT, OFF].map(drawIncident)).toEqual([
@@ -18,13 +23,13 @@ it.each([
   [CUT, 'w-2 is cut off', 'pass ok'],
   [OFF, 'w-2 power cut', 'pass ok'],
   [OFF, 'w-2 is cut off', 'fail wrong-failure'],
-  [CUT, 'w-2 kubelet', 'fail wrong-failure'],
+  [CUT, 'w-2 kubelet', 'fail unclear-answer'],
   [CUT, 'w-1 network', 'fail wrong-answer'],
   [CUT, 'w-2', 'fail unclear-answer'],
   [CUT, 'w-2 network or power', 'fail unclear-answer'],
   [CUT, 'w-1 w-2 network', 'fail unclear-answer'],
 ])('with the seed %i, judges the answer "%s"', async (seed, value, verdict) => {
-  const log = createEvidenceLog()
+  const log = createEvidenceLog({ nodes: WORKERS })
   log.ready(1000)
   log.write(2000, { kind: 'answer', task: 'cause', value })
   expect(await judged(grader, 'cause', { history: log.history, seed })).toBe(verdict)
@@ -58,8 +63,9 @@ it('fails a test in which the page stays down, or only the lost worker books ord
   expect(await tested({ booksUntilMs: 84_000 }).says()).toBe('fail no-recovery')
 })
 
-it('does not count a test in which the learner repaired the network', async () => {
+it('does not count a test in which a script repaired the network', async () => {
   const { log, says } = tested()
+  log.fault(40_000, 'unplug', 'w-1', 'begin', { by: 'schedule' })
   log.fault(68_000, 'unplug', 'w-1', 'end', { by: 'learner' })
   expect(await says()).toBe('fail disturbed')
 })

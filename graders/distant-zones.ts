@@ -37,7 +37,7 @@ export const grader = defineGrader({
     'round-trip': roundTripNamed,
     'near-leader': requireObserved(['etcd'], nearLeader),
     'too-short': requireObserved(['etcd'], electionsFailed),
-    tuned: requireObserved(['etcd'], testPassed),
+    tuned: { mode: 'latest', check: requireObserved(['etcd'], testPassed) },
   },
 })
 

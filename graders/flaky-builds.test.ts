@@ -13,10 +13,9 @@ function connect(log: Log, ms: number, open: Readonly<Record<string, number>>, a
 }
 
 /** A test from 20 s to 100 s, in which every request succeeds, and no server has more than half of the runners. */
-function tested({ disturbed = false, away = '', isServed = true } = {}) {
+function tested({ away = '', isServed = true } = {}) {
   const log = createEvidenceLog()
-  const note = (ms: number, topic: string) =>
-    log.write(ms, { kind: 'note', topic, text: topic, values: { disturbed } })
+  const note = (ms: number, topic: string) => log.write(ms, { kind: 'note', topic, text: topic })
   log.start(1000, 'cp-1/kube-apiserver', 1)
   log.ready(10_000)
   note(20_000, 'test')
@@ -36,18 +35,10 @@ it('fails a test after which requests fail, however the runners have spread', as
   expect(await tested({ isServed: false }).says()).toBe('fail fails-again')
 })
 
-it('does not count a test in which HAProxy was reloaded', async () => {
-  expect(await tested({ disturbed: true }).says()).toBe('fail disturbed')
-})
-
-it.each<[string, (log: Log) => unknown]>([
-  ['a pause', (log) => log.gap('pause', 40_000, 45_000)],
-  ['a fault', (log) => log.fault(40_000, 'freeze', 'lb-1', 'begin', { by: 'learner' })],
-  ['a restart of an API server', (log) => log.exit(40_000, 'cp-1/kube-apiserver', 1)],
-])('does not count a test with %s', async (_, disturb) => {
+it('does not count a test with a pause, in which the runners had no time to spread', async () => {
   const { log, says } = tested()
-  disturb(log)
-  expect(await says()).toBe('fail disturbed')
+  log.gap('pause', 40_000, 45_000)
+  expect(await says()).toBe('fail paused')
 })
 
 it('does not fail a test in which the balancer could not be observed', async () => {

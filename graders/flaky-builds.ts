@@ -4,25 +4,20 @@ import { PROBE, restartOrder } from '../labs/flaky-builds/scene.ts'
 import {
   type GraderContext,
   type Verdict,
-  defineGrader,
+  defineIncidentGrader,
   fail,
   judgeAnswer,
   nodeNamed,
   pass,
-  requireObserved,
 } from '../src/grading/index.ts'
 import { runnersServed } from './flaky-builds/served.ts'
 import { testPassed } from './flaky-builds/test-result.ts'
 
-const SOURCES = [`app/${PROBE}`]
-
-export const grader = defineGrader({
+export const grader = defineIncidentGrader({
   lab: 'flaky-builds',
-  tasks: {
-    serve: requireObserved(SOURCES, runnersServed),
-    where,
-    again: requireObserved(SOURCES, testPassed),
-  },
+  sources: [`app/${PROBE}`],
+  tasks: { serve: runnersServed, where },
+  test: { task: 'again', judge: testPassed },
 })
 
 /** A learner who has restarted a server finds the runners on another one, so that answer is right, too. */

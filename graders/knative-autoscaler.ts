@@ -1,5 +1,5 @@
-import { outcomeOf, recordedRequests } from '../labs/knative-requests/requests.ts'
-import { ACTIVATORS, AUTOSCALERS } from '../labs/knative-requests/scene.ts'
+import { outcomeOf, recordedRequests } from '../labs/shared/knative-shop/requests.ts'
+import { ACTIVATORS, AUTOSCALERS } from '../labs/shared/knative-shop/scene.ts'
 import { SHOP_ANSWERS } from '../labs/knative-autoscaler/tasks.ts'
 import {
   type GraderContext,

@@ -1,5 +1,5 @@
-import { outcomeOf, recordedRequests } from '../labs/knative-requests/requests.ts'
-import { ACTIVATORS, REPORT_PODS } from '../labs/knative-requests/scene.ts'
+import { outcomeOf, recordedRequests } from '../labs/shared/knative-shop/requests.ts'
+import { ACTIVATORS, REPORT_PODS } from '../labs/shared/knative-shop/scene.ts'
 import {
   type GraderContext,
   type Verdict,

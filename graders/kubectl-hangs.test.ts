@@ -21,7 +21,7 @@ it.each([
   ['limits the agent', GOOD, 'pass ok'],
   ['serves no request of the agent', { ...GOOD, executed: 0 }, 'fail agent-kept-out'],
   ['refuses the release', { ran: false }, 'fail agent-kept-out'],
-  ['stops answering', {}, 'fail broke-off'],
+  ['stops answering', { stopped: 'broke-off' }, 'fail broke-off'],
 ])('judges the test of a cluster that %s', async (_, values, verdict) => {
   expect(await tested(values).says()).toBe(verdict)
 })

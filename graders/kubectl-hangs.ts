@@ -1,32 +1,30 @@
 /** Grades the incident by its results. Until the outage is over, no verdict says more than its symptoms. */
 import { servedLately } from '../labs/kubectl-hangs/health.ts'
 import { PATIENCE_MS, STABLE_MS } from '../labs/kubectl-hangs/limits.ts'
-import { AGENTS_NOTE } from '../labs/kubectl-hangs/load.ts'
-import { AGENTS, type Agent, culpritOf } from '../labs/kubectl-hangs/scene.ts'
+import { AGENTS_NOTE, loadOn } from '../labs/kubectl-hangs/load.ts'
+import { AGENTS, CONTROL_PLANES, culpritOf } from '../labs/kubectl-hangs/scene.ts'
+import { floodOf, isUnlimited } from '../labs/kubectl-hangs/seats.ts'
 import {
   type GraderContext,
   type Verdict,
-  answerIs,
-  defineGrader,
+  defineIncidentGrader,
   fail,
+  judgeAnswer,
+  oneNamed,
   pass,
-  requireObserved,
+  unanswered,
+  userWriteLatency,
   userWritesUp,
 } from '../src/grading/index.ts'
-import { OUTAGE_LASTS, testPassed } from './kubectl-hangs/test-result.ts'
-import { mentions } from './mentions.ts'
+import { testPassed } from './kubectl-hangs/test-result.ts'
 
-const SOURCES = ['api/lb/user-write']
 const GOAL = `Each write must succeed within ${PATIENCE_MS / 1000} s, for ${STABLE_MS / 1000} s without a break.`
 
-export const grader = defineGrader({
+export const grader = defineIncidentGrader({
   lab: 'kubectl-hangs',
-  tasks: {
-    serve: requireObserved(SOURCES, outageEnded),
-    cause,
-    'no-shortcut': requireObserved(SOURCES, nothingSwitchedOff),
-    again: requireObserved(SOURCES, testPassed),
-  },
+  sources: ['api/lb/user-write'],
+  tasks: { serve: outageEnded, cause, 'no-shortcut': nothingSwitchedOff },
+  test: { task: 'again', judge: testPassed },
 })
 
 function outageEnded(context: GraderContext): Verdict {
@@ -36,22 +34,41 @@ function outageEnded(context: GraderContext): Verdict {
         'An administrator’s writes are fast again.',
         userWritesUp(context.history).evidence(served),
       )
-    : fail('writes-slow', `An administrator’s writes have been slow, or have failed. ${GOAL}`)
+    : writesSlow(context)
 }
 
-function cause(context: GraderContext): Verdict {
-  const namesOf = ({ namespace, name }: Agent): string[] => {
+function writesSlow({ history, now }: GraderContext): Verdict {
+  const recent = { from: Math.max(history.readyMs ?? 0, now() - STABLE_MS), to: now() }
+  const isSeen = userWriteLatency(history, recent).worst.atLeast > PATIENCE_MS
+  const seen = 'An administrator’s writes through lb-1 have been slow, or have failed. '
+  return fail('writes-slow', (isSeen ? seen : '') + GOAL)
+}
+
+function cause(context: GraderContext): Promise<Verdict> {
+  const agents = AGENTS.map(({ namespace, name }) => {
     const pods = context.history.pods({ namespace, owner: `DaemonSet/${name}`, since: 'boot' })
-    return [name, namespace, ...pods.map((pod) => pod.name)]
+    return [name, [name, namespace, ...pods.map((pod) => pod.name)]] as const
+  })
+  const others = {
+    etcd: ['etcd'],
+    balancer: ['haproxy', 'lb-1', 'load balancer'],
+    dns: ['dns', 'coredns'],
   }
-  const culprit = culpritOf(context.seed)
-  const others = AGENTS.filter((agent) => agent !== culprit).flatMap(namesOf)
-  return answerIs(context, 'cause', mentions(namesOf(culprit), others))
+  const help = 'Name the workload or the component that began the trouble, as kubectl get shows it.'
+  const read = oneNamed<string>({ ...Object.fromEntries(agents), ...others }, help)
+  return judgeAnswer(context, 'cause', read, ({ said }) =>
+    said === culpritOf(context.seed).name
+      ? pass('That is right.')
+      : fail(
+          'wrong-answer',
+          'The outage did not come from there. Name the root cause, not a symptom.',
+        ),
+  )
 }
 
-function nothingSwitchedOff(context: GraderContext): Verdict {
+async function nothingSwitchedOff(context: GraderContext): Promise<Verdict> {
   const served = servedLately(context)
-  if (!served) return OUTAGE_LASTS
+  if (!served) return writesSlow(context)
   const note = context.history.notes(AGENTS_NOTE).at(-1)
   if (note?.values.idle) {
     return fail(
@@ -62,5 +79,23 @@ function nothingSwitchedOff(context: GraderContext): Verdict {
   }
   if (note && note.ms > served.from)
     return fail('not-stable-yet', `All agents have just begun to work again. ${GOAL}`)
-  return pass('Writes are fast, and all three agents work on every worker.')
+  return (
+    (await unlimitedFlood(context)) ??
+    pass('Writes are fast, and all three agents work on every worker.')
+  )
+}
+
+/** The faulty release may keep running, but not with every request that it likes. */
+async function unlimitedFlood(context: GraderContext): Promise<Verdict | undefined> {
+  const sent = Math.max(...CONTROL_PLANES.map((node) => loadOn(context.history, node)?.amount ?? 0))
+  if (sent === 0) return undefined
+  const flood = await floodOf(context, sent).catch(() => undefined)
+  if (!flood) return unanswered({ reason: 'an API server did not answer' })
+  // Requests that were queued before a new FlowSchema stay in their old level for a while.
+  const isExempt = flood.levels.includes('exempt')
+  if (!isExempt && !isUnlimited(flood.executed, sent)) return undefined
+  return fail(
+    'no-limit',
+    'Writes are fast, but the faulty release still floods the API servers, and nothing limits it. Roll it back, or limit it.',
+  )
 }

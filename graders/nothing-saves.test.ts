@@ -4,7 +4,7 @@ import { judged } from '../src/grading/judged.fixture.ts'
 import { grader } from './nothing-saves.ts'
 
 /** A test from 20 s to 100 s, in which the leaders keep their Leases and w-1 is marked as lost. */
-function tested(pods: 'blocked' | 'open' | 'strict', disturbed = false) {
+function tested(pods: 'blocked' | 'open' | 'strict') {
   const log = createEvidenceLog()
   const note = (ms: number, topic: string, values: Record<string, string | boolean>) =>
     log.write(ms, { kind: 'note', topic, text: topic, values })
@@ -21,7 +21,7 @@ function tested(pods: 'blocked' | 'open' | 'strict', disturbed = false) {
   note(55_000, 'new-pods', { state: pods })
   log.probe(10_000, 100_000, true)
   log.app(10_000, 100_000, true, { target: 'shop' })
-  note(100_000, 'test-end', { disturbed })
+  note(100_000, 'test-end', {})
   return { log, says: () => judged(grader, 'again', { history: log.history }) }
 }
 
@@ -33,11 +33,11 @@ it.each([
   expect(await tested(pods).says()).toBe(verdict)
 })
 
-it('does not count a test in which the learner changed a webhook or restarted a machine', async () => {
-  expect(await tested('strict', true).says()).toBe('fail disturbed')
-  const { log, says } = tested('strict')
-  log.fault(50_000, 'power-off', 'w-1', 'begin', { by: 'learner' })
-  expect(await says()).toBe('fail disturbed')
+it('lets a script fence the frozen worker, but not thaw it', async () => {
+  const [fenced, thawed] = [tested('strict'), tested('strict')]
+  fenced.log.fault(50_000, 'power-off', 'w-1', 'begin', { by: 'learner' })
+  thawed.log.fault(50_000, 'freeze', 'w-1', 'end', { by: 'learner' })
+  expect([await fenced.says(), await thawed.says()]).toEqual(['pass ok', 'fail disturbed'])
 })
 
 it('does not fail a test whose recovery may have happened unobserved', async () => {

@@ -1,20 +1,93 @@
 /** Grades the incident by its results. Until the outage is over, no verdict says more than its symptoms. */
-import { drawIncident } from '../labs/nothing-saves/draw.ts'
-import { answerIs, choice, defineGrader, requireObserved } from '../src/grading/index.ts'
-import { nothingSwitchedOff, outageEnded } from './nothing-saves/outage.ts'
-import { testPassed } from './nothing-saves/test-result.ts'
+import { WORKERS, drawIncident } from '../labs/nothing-saves/draw.ts'
+import { lostLeader, needs, needsAndRule, recovery } from '../labs/nothing-saves/health.ts'
+import {
+  type GraderContext,
+  type TestRecord,
+  type Verdict,
+  allStable,
+  defineIncidentGrader,
+  fail,
+  firstMet,
+  judge,
+  judgeAnswer,
+  listed,
+  needsMet,
+  notMet,
+  oneNamed,
+  pass,
+  seconds,
+  unmet,
+} from '../src/grading/index.ts'
 
-const SOURCES = ['api/lb/write', 'app/shop', 'leases', 'processes']
-
-export const grader = defineGrader({
+export const grader = defineIncidentGrader({
   lab: 'nothing-saves',
+  sources: ['api/lb/write', 'app/shop', 'leases', 'processes'],
   tasks: {
-    serve: requireObserved(SOURCES, outageEnded),
-    cause(context) {
-      const { configuration, webhook } = drawIncident(context.seed)
-      return answerIs(context, 'cause', choice(configuration, webhook))
-    },
-    'no-shortcut': requireObserved(SOURCES, nothingSwitchedOff),
-    again: requireObserved(SOURCES, testPassed),
+    serve: (context) =>
+      needsMet(context, needs(context.history), 'The shop answers, and changes take effect.'),
+    cause,
+    'no-shortcut': nothingSwitchedOff,
   },
+  test: { task: 'again', judge: testPassed },
 })
+
+function cause(context: GraderContext): Promise<Verdict> {
+  const { name, configuration, webhook } = drawIncident(context.seed)
+  const read = oneNamed(
+    {
+      webhook: [configuration, webhook, name],
+      worker: WORKERS,
+      other: ['etcd', 'haproxy', 'kube-scheduler', 'kube-controller-manager', 'kube-proxy'],
+    },
+    'Answer with the name of one object, as kubectl get shows it.',
+  )
+  return judgeAnswer(context, 'cause', read, ({ said }) =>
+    said === 'webhook'
+      ? pass('That is right.')
+      : fail(
+          'wrong-answer',
+          'That is not what made the outage so large. What does each write wait for?',
+        ),
+  )
+}
+
+function nothingSwitchedOff(context: GraderContext): Verdict {
+  const all = needsAndRule(context.history)
+  if (firstMet(context, all))
+    return pass('The cluster works, and still refuses a Pod whose image has no fixed version.')
+  const verdict = notMet(context, all)
+  if (verdict.code !== 'not-refused') return verdict
+  return fail(
+    'not-refused',
+    'Before the outage, the cluster refused a Pod whose image has no tag or the tag latest. Now it accepts such a Pod in the namespace shop or default. Bring the rule back.',
+  )
+}
+
+/** No leader may lose its Lease, and the cluster must recover by itself. */
+function testPassed({ history }: GraderContext, { strikes, window }: TestRecord): Verdict {
+  const worker = String(strikes[0]?.values.worker)
+  const lost = lostLeader(history, window)
+  if (lost) {
+    return fail(
+      'leader-lost',
+      `The test took ${worker} and all Pods of the webhook, and ${lost.component} on ${lost.holding.node} lost its Lease.`,
+      lost.evidence,
+    )
+  }
+  const needed = recovery(history, worker)
+  return judge(allStable(history, needed, window), {
+    yes: ({ from }) =>
+      pass(
+        `${worker} hung, and both leaders kept their Leases. The cluster recovered by itself in ${seconds(from - window.from)} s.`,
+      ),
+    no() {
+      const symptoms = unmet(needed, window.to).map(({ symptom }) => symptom)
+      const left = symptoms.length > 0 ? `: ${listed(symptoms)}` : ''
+      return fail(
+        'no-recovery',
+        `Both leaders kept their Leases, but the cluster had not recovered at the end of the test${left}.`,
+      )
+    },
+  })
+}

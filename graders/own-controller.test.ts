@@ -6,8 +6,8 @@ import { grader } from './own-controller.ts'
 
 const CLEAN: Findings = { reached: 'end', twice: 0, lost: 0, refused: 0, takeoverMs: 5000 }
 
-/** A lab after these tests. Each maps its rounds to what was not clean in them; null if a round broke off. */
-function after(...tests: readonly Record<string, Partial<Findings> | null>[]) {
+/** A lab after these tests. Each maps its rounds to what was not clean in them. */
+function after(...tests: readonly Record<string, Partial<Findings>>[]) {
   const log = createEvidenceLog()
   let ms = 1000
   const note = (topic: string, values = {}) =>
@@ -15,11 +15,10 @@ function after(...tests: readonly Record<string, Partial<Findings> | null>[]) {
   log.ready(ms)
   for (const test of tests) {
     note('test', { rounds: Object.keys(test).join(' ') })
-    for (const [round, found] of Object.entries(test))
-      note('round', { round, ...(found && { ...CLEAN, ...found }) })
+    for (const [round, found] of Object.entries(test)) note('round', { round, ...CLEAN, ...found })
     note('test-end')
   }
-  return { log, says: (task: string) => judged(grader, task, { history: log.history }) }
+  return { says: (task: string) => judged(grader, task, { history: log.history }) }
 }
 
 it('does not add up rounds of different tests, which may have had different programs', async () => {
@@ -38,11 +37,4 @@ it('passes a test after one that failed', async () => {
 
 it.each(['no-work', 'no-lease', 'no-takeover'] as const)('fails with %s', async (reached) => {
   expect(await after({ kill: { reached } }).says('kill')).toBe(`fail ${reached}`)
-})
-
-it('counts no round that broke off, or in which the learner made a fault', async () => {
-  expect(await after({ cut: null }).says('cut')).toBe('fail broke-off')
-  const { log, says } = after({ cut: {} })
-  log.fault(2500, 'power-off', 'w-1', 'begin', { by: 'learner' })
-  expect(await says('cut')).toBe('fail disturbed')
 })

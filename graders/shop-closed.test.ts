@@ -1,6 +1,6 @@
 /** Cases that the stored trials do not have. */
 import { expect, it } from 'vitest'
-import { TOPICS } from '../labs/shop-closed/stages.ts'
+import { HANG, REPAIR } from '../labs/shop-closed/stages.ts'
 import type { Outcome } from '../labs/shop-closed/test-run.ts'
 import { type EvidenceLog, createEvidenceLog } from '../src/grading/evidence-log.fixture.ts'
 import type { LiveQuery } from '../src/grading/index.ts'
@@ -24,13 +24,13 @@ function healthy(): EvidenceLog {
 /** The verdict on a test in which the shop answers every request. */
 function verdictOn(outcome: Outcome, meanwhile?: (log: EvidenceLog) => void): Promise<string> {
   const log = healthy()
-  log.write(10_000, { kind: 'note', topic: TOPICS.began, text: '' })
+  log.write(10_000, { kind: 'note', topic: 'test', text: '' })
   meanwhile?.(log)
-  log.write(40_000, { kind: 'note', topic: TOPICS.hang, text: '' })
-  log.write(65_000, { kind: 'note', topic: TOPICS.repair, text: '' })
+  log.write(40_000, { kind: 'note', topic: HANG, text: '' })
+  log.write(65_000, { kind: 'note', topic: REPAIR, text: '' })
   log.start(66_000, 'w-1/kubelet', 0)
   log.app(1000, END_MS, true, FROM_THE_SHOP)
-  log.write(END_MS, { kind: 'note', topic: TOPICS.ended, text: '', values: { outcome } })
+  log.write(END_MS, { kind: 'note', topic: 'test-end', text: '', values: { outcome } })
   return judged(grader, 'again', { history: log.history })
 }
 
@@ -38,7 +38,6 @@ it.each([
   ['recovered', 'pass ok'],
   ['not-noticed', 'fail not-noticed'],
   ['no-recovery', 'fail no-recovery'],
-  ['broke-off', 'fail broke-off'],
 ] as const)('judges a test with the outcome %s', async (outcome, verdict) => {
   expect(await verdictOn(outcome)).toBe(verdict)
 })
@@ -48,12 +47,9 @@ it('fails a test in which cluster DNS lost its endpoints', async () => {
   expect(await verdictOn('recovered', loseDns)).toBe('fail dns-down')
 })
 
-it('fails a test in which the learner started a kubelet or a machine', async () => {
+it('fails a test in which a script started a kubelet', async () => {
   const start = (log: EvidenceLog) => log.start(15_000, 'w-2/kubelet', 0)
-  const reboot = (log: EvidenceLog) =>
-    log.fault(15_000, 'power-off', 'w-2', 'begin', { by: 'learner' })
-  expect(await verdictOn('recovered', start)).toBe('fail disturbed')
-  expect(await verdictOn('recovered', reboot)).toBe('fail disturbed')
+  expect(await verdictOn('recovered', start)).toBe('fail kubelet-restarted')
 })
 
 it('does not judge a test during which the recorder was blind', async () => {

@@ -3,28 +3,36 @@ import { MISTAKES, mistakeOf } from '../labs/shop-closed/mistakes.ts'
 import {
   type GraderContext,
   type Verdict,
-  answerIs,
-  defineGrader,
-  requireObserved,
+  defineIncidentGrader,
+  fail,
+  judgeAnswer,
+  oneNamed,
+  pass,
 } from '../src/grading/index.ts'
-import { mentions } from './mentions.ts'
 import { clusterRepaired, customersServed } from './shop-closed/repair.ts'
 import { shopSurvived } from './shop-closed/survived.ts'
 
-const SOURCES = ['app/shop', 'nodes', 'pods', 'endpoints']
-
-export const grader = defineGrader({
+export const grader = defineIncidentGrader({
   lab: 'shop-closed',
-  tasks: {
-    serve: requireObserved(SOURCES, customersServed),
-    cause,
-    repair: requireObserved(SOURCES, clusterRepaired),
-    again: requireObserved(SOURCES, shopSurvived),
-  },
+  sources: ['app/shop', 'nodes', 'pods', 'endpoints'],
+  tasks: { serve: customersServed, cause, repair: clusterRepaired },
+  test: { task: 'again', judge: shopSurvived },
 })
 
-function cause(context: GraderContext): Verdict {
-  const made = mistakeOf(context.seed)
-  const others = MISTAKES.filter((each) => each !== made).flatMap(({ names }) => names)
-  return answerIs(context, 'cause', mentions(made.names, others))
+const readPlace = oneNamed(
+  {
+    ...Object.fromEntries(MISTAKES.map(({ names }) => [names.join(), names])),
+    workload: ['service', 'deployment', 'shop.yaml', 'endpointslice', 'readiness probe'],
+    dns: ['coredns', 'corefile', 'resolv.conf'],
+    'control-plane': ['kube-apiserver.yaml', 'kube-controller-manager.yaml', 'etcd.yaml'],
+  },
+  'Name the file or the object that has the mistake, such as /etc/hosts.',
+)
+
+function cause(context: GraderContext): Promise<Verdict> {
+  return judgeAnswer(context, 'cause', readPlace, ({ said }) =>
+    said === mistakeOf(context.seed).names.join()
+      ? pass('That is right.')
+      : fail('wrong-answer', 'The mistake is not there. Follow what fails back to its root cause.'),
+  )
 }

@@ -1,13 +1,13 @@
 /** Cases that the stored trials do not have. */
 import { expect, it } from 'vitest'
-import { TEST_BEGAN, TEST_ENDED } from '../labs/shrinking-shop/direct.ts'
 import { bytesOf, shareOf } from '../labs/shrinking-shop/memory.ts'
 import { PARTS } from '../labs/shrinking-shop/scene.ts'
 import { type EvidenceLog, createEvidenceLog } from '../src/grading/evidence-log.fixture.ts'
+import type { Note } from '../src/grading/index.ts'
 import { judged } from '../src/grading/judged.fixture.ts'
 import { grader } from './shrinking-shop.ts'
 
-const GOOD = { shopPriority: 1_000_000, gotRoom: true, untilMs: 19_000 }
+const GOOD = { shopPriority: 1_000_000, gotRoom: true }
 const podOf = (part: string) => ({
   namespace: 'shop',
   owner: `ReplicaSet/${part}-6d4c`,
@@ -16,19 +16,19 @@ const podOf = (part: string) => ({
 })
 
 /** The verdict on a test from 10 s to 20 s in a complete shop. */
-function verdictOn(values: typeof GOOD | undefined, meanwhile?: (log: EvidenceLog) => void) {
+function verdictOn(values: Note['values'], meanwhile?: (log: EvidenceLog) => void) {
   const log = createEvidenceLog()
   for (const part of PARTS) for (const n of [1, 2]) log.pod(500, `${part}-${n}`, podOf(part))
   log.ready(1000)
-  log.write(10_000, { kind: 'note', topic: TEST_BEGAN, text: '' })
+  log.write(10_000, { kind: 'note', topic: 'test', text: '' })
   meanwhile?.(log)
-  log.write(20_000, { kind: 'note', topic: TEST_ENDED, text: '', ...(values && { values }) })
+  log.write(20_000, { kind: 'note', topic: 'test-end', text: '', values })
   return judged(grader, 'never-again', { history: log.history })
 }
 
 it('passes only a test that ran to its end', async () => {
   expect(await verdictOn(GOOD)).toBe('pass ok')
-  expect(await verdictOn(undefined)).toBe('fail broke-off')
+  expect(await verdictOn({ stopped: 'broke-off' })).toBe('fail broke-off')
 })
 
 it('fails a test in which a page lost a Pod without preemption', async () => {

@@ -1,28 +1,43 @@
+/** Grades the incident by its results. */
 import { shopRepaired } from '../labs/shrinking-shop/health.ts'
-import { newcomerOf } from '../labs/shrinking-shop/scene.ts'
+import { SHOP, TEAMS, WORKERS, newcomerOf } from '../labs/shrinking-shop/scene.ts'
 import {
   type GraderContext,
   type Verdict,
   answerIs,
   choice,
-  defineGrader,
-  requireObserved,
+  defineIncidentGrader,
+  fail,
+  judgeAnswer,
+  oneNamed,
+  pass,
 } from '../src/grading/index.ts'
 import { survivedTest } from './shrinking-shop/survived.ts'
 
-export const grader = defineGrader({
+export const grader = defineIncidentGrader({
   lab: 'shrinking-shop',
+  sources: ['pods'],
   tasks: {
-    serve: requireObserved(['pods'], shopRepaired),
+    serve: shopRepaired,
     origin,
     'ended-by': (context) =>
       answerIs(context, 'ended-by', choice('The scheduler', 'scheduler', 'kube-scheduler')),
-    'never-again': requireObserved(['pods'], survivedTest),
   },
+  test: { task: 'never-again', judge: survivedTest },
 })
 
-function origin(context: GraderContext): Verdict {
-  const { namespace, name } = newcomerOf(context.seed)
-  const spellings = [namespace, `namespace/${namespace}`, name, `${namespace}/${name}`]
-  return answerIs(context, 'origin', choice(...spellings))
+const readOrigin = oneNamed<string>(
+  Object.fromEntries<readonly string[]>([
+    ...TEAMS.map(({ namespace, name }) => [namespace, [namespace, name]] as const),
+    ...[SHOP, 'kube-system', 'cp-1', ...WORKERS].map((name) => [name, [name]] as const),
+  ]),
+  'Name a node or a namespace of this cluster.',
+)
+
+function origin(context: GraderContext): Promise<Verdict> {
+  return judgeAnswer(context, 'origin', readOrigin, ({ said }) =>
+    said === newcomerOf(context.seed).namespace
+      ? pass('That is right.')
+      : fail('wrong-answer', 'The incident did not begin there. What changed just before it?'),
+  )
 }

@@ -1,8 +1,10 @@
 import { expect, it } from 'vitest'
 import { drawIncident } from '../labs/slow-motion/draw.ts'
 import { type EvidenceLog, createEvidenceLog } from '../src/grading/evidence-log.fixture.ts'
+import { type GraderContext, type TestRecord, testsOf } from '../src/grading/index.ts'
 import { judged } from '../src/grading/judged.fixture.ts'
 import { grader } from './slow-motion.ts'
+import { testPassed } from './slow-motion/test-result.ts'
 
 const SEED = 2
 const NODES = [1, 2, 3].map((n) => ({
@@ -47,9 +49,10 @@ it.each([
   ['slow fdatasync in etcd-cp-1', 'pass ok'],
   ['I/O latency on 172.30.0.11', 'pass ok'],
   ['cp 1: etcd_disk_wal_fsync_duration_seconds', 'pass ok'],
+  ['cp-1 network', 'fail wrong-answer'],
   ['cp-2 disk', 'fail wrong-answer'],
-  ['etcd on cp-1', 'fail wrong-answer'],
-  ['cp-1 disk, network or CPU', 'fail wrong-answer'],
+  ['etcd on cp-1', 'fail unclear-answer'],
+  ['cp-1 disk, network or CPU', 'fail unclear-answer'],
   ['the disk', 'fail unclear-answer'],
   ['the disk of cp-1 or cp-2', 'fail unclear-answer'],
 ])('judges the diagnosis %j', async (value, verdict) => {
@@ -80,6 +83,7 @@ it('does not accept a cluster that has lost an order', async () => {
   const log = readyLab()
   note(log, 2000, 'write-lost')
   note(log, 3000, 'repaired')
+  writes(log, 4, 20, () => 50)
   expect(await says(log, 'complete')).toBe('fail write-lost')
 })
 
@@ -92,25 +96,19 @@ it.each([
     const log = readyLab()
     note(log, 2000, 'test', { node: 'cp-1' })
     writes(log, 2, 20, (s) => (s < 9 ? 900 : 50))
-    note(log, 20_000, 'test-second', { node: 'cp-2' })
+    note(log, 20_000, 'test', { node: 'cp-2' })
     writes(log, 20, 41, (s) => (s < 40 - failS ? 900 : null))
     note(log, 41_000, 'test-end', { firstMs: 19_500, secondMs: 40_000 })
     expect(await says(log, 'again')).toBe(verdict)
   },
 )
 
-it('does not count a test that found no leader', async () => {
-  const log = readyLab()
-  note(log, 2000, 'test')
-  note(log, 2100, 'test-end')
-  expect(await says(log, 'again')).toBe('fail disturbed')
-})
-
-it('does not count a test in which the learner has powered the slow node off', async () => {
+it('names the server that is still slow at the end of a test', async () => {
   const log = readyLab()
   note(log, 2000, 'test', { node: 'cp-1' })
-  log.fault(3000, 'power-off', 'cp-1', 'begin', { by: 'learner' })
-  writes(log, 4, 41, () => 50)
-  note(log, 41_000, 'test-end', { firstMs: 19_500, secondMs: 40_000 })
-  expect(await says(log, 'again')).toBe('fail disturbed')
+  writes(log, 2, 41, (_, target) => (target === 'cp-2' ? 800 : 50))
+  note(log, 41_000, 'test-end', { firstMs: 40_000 })
+  const [test] = testsOf(log.history)
+  const verdict = testPassed({ history: log.history } as GraderContext, test as TestRecord)
+  expect(verdict.message).toMatch(/the disk of cp-1 became slow.* the API server on cp-2/)
 })

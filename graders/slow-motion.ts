@@ -1,17 +1,35 @@
-/** Grades the incident by its results. Until the cause is named, no verdict says more than the symptom. */
-import { defineGrader, requireObserved } from '../src/grading/index.ts'
-import { causeNamed } from './slow-motion/cause.ts'
+/** Grades the incident by its results. */
+import {
+  type GraderContext,
+  type Verdict,
+  defineIncidentGrader,
+  fail,
+  failureOnMachine,
+  judgeAnswer,
+  pass,
+} from '../src/grading/index.ts'
+import { drawIncident } from '../labs/slow-motion/draw.ts'
 import { clusterComplete, outageEnded } from './slow-motion/outage.ts'
-import { testPassed, testRunning } from './slow-motion/test-result.ts'
+import { testPassed } from './slow-motion/test-result.ts'
 
-const SOURCES = ['api/lb/user-write', 'balancer/lb-1', 'processes']
-
-export const grader = defineGrader({
+export const grader = defineIncidentGrader({
   lab: 'slow-motion',
-  tasks: {
-    serve: requireObserved(SOURCES, outageEnded),
-    cause: causeNamed,
-    complete: requireObserved(SOURCES, clusterComplete),
-    again: (context) => testRunning(context) ?? requireObserved(SOURCES, testPassed)(context),
-  },
+  sources: ['api/lb/user-write', 'balancer/lb-1', 'processes'],
+  tasks: { serve: outageEnded, cause, complete: clusterComplete },
+  test: { task: 'again', judge: testPassed },
 })
+
+function cause(context: GraderContext): Promise<Verdict> {
+  const { slow } = drawIncident(context.seed)
+  return judgeAnswer(context, 'cause', failureOnMachine(context.history), ({ said }) =>
+    said.machine === slow && said.failure === 'disk'
+      ? pass(
+          `That is right: etcd on ${slow} waits for its disk. The disk is replaced as soon as the outage is over.`,
+        )
+      : // One verdict for both halves, so that neither can be found by trying.
+        fail(
+          'wrong-answer',
+          'The machine or the failure is wrong. What does the slow component wait for?',
+        ),
+  )
+}

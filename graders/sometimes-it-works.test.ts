@@ -45,7 +45,7 @@ it.each([
   expect(await says('cause')).toBe(verdict)
 })
 
-it('does not count a test in which the learner used lab', async () => {
+it('does not count a test whose fault a script has undone', async () => {
   const { log, says } = incident()
   const note = (ms: number, topic: string, values: Record<string, string | boolean>) =>
     log.write(ms, { kind: 'note', topic, text: topic, values })
@@ -53,6 +53,7 @@ it('does not count a test in which the learner used lab', async () => {
   note(40_000, 'test', { id: 'member' })
   note(60_000, 'test-end', { isInjected: true, isLast: true })
   expect(await says('again')).toBe('pass ok')
+  log.fault(40_000, 'power-off', third, 'begin', { by: 'schedule' })
   log.fault(50_000, 'power-off', third, 'end', { by: 'learner' })
   expect(await says('again')).toBe('fail disturbed')
 })

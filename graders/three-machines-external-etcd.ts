@@ -17,6 +17,6 @@ export const grader = defineGrader({
     'control-planes': observed(controlPlanesJoined),
     worker: { mode: 'level', check: observed(workerJoined) },
     dns: observed(dnsIsSpread),
-    survives: observed(survivedDrill),
+    survives: { mode: 'latest', check: observed(survivedDrill) },
   },
 })

@@ -1,5 +1,5 @@
 /** Checks the learner's HAProxy, which must be ready for all three API servers before any of them exists. */
-import { BALANCER, CONTROL_PLANES } from '../../labs/three-machines/drill-rules.ts'
+import { BALANCER, CONTROL_PLANES } from '../../labs/shared/built-cluster/drill-rules.ts'
 import {
   type GraderContext,
   type Verdict,

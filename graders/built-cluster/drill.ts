@@ -1,6 +1,10 @@
 /** Judges the latest test in which the lab's director took each control plane machine away. */
-import { CONTROL_PLANES, machinesOf, steadyWithout } from '../../labs/three-machines/drill-rules.ts'
-import { OUTAGE_MS, RETURN_LIMIT_MS, STEADY_MS } from '../../labs/three-machines/limits.ts'
+import {
+  CONTROL_PLANES,
+  machinesOf,
+  steadyWithout,
+} from '../../labs/shared/built-cluster/drill-rules.ts'
+import { OUTAGE_MS, RETURN_LIMIT_MS, STEADY_MS } from '../../labs/shared/built-cluster/limits.ts'
 import {
   type GraderContext,
   type History,

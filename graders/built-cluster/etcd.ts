@@ -1,5 +1,5 @@
 /** Checks that the three etcd hosts form one cluster. */
-import { isVoting } from '../../labs/three-machines/drill-rules.ts'
+import { isVoting } from '../../labs/shared/built-cluster/drill-rules.ts'
 import {
   type GraderContext,
   type Verdict,

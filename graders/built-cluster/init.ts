@@ -1,5 +1,9 @@
 /** Checks the result of `kubeadm init`, by the configuration that kubeadm has stored in the cluster. */
-import { CONTROL_PLANES, isServing, isWritable } from '../../labs/three-machines/drill-rules.ts'
+import {
+  CONTROL_PLANES,
+  isServing,
+  isWritable,
+} from '../../labs/shared/built-cluster/drill-rules.ts'
 import {
   type GraderContext,
   type Verdict,

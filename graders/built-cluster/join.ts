@@ -1,5 +1,5 @@
 /** Checks the results of `kubeadm join`, and finds out why a machine is not part of the control plane. */
-import { CONTROL_PLANES, isServing, isVoting } from '../../labs/three-machines/drill-rules.ts'
+import { CONTROL_PLANES, isServing, isVoting } from '../../labs/shared/built-cluster/drill-rules.ts'
 import {
   type GraderContext,
   type Verdict,

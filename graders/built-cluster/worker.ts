@@ -1,5 +1,5 @@
 /** Checks that the worker has joined, and follows the connections of its kubelet. */
-import { CONTROL_PLANES } from '../../labs/three-machines/drill-rules.ts'
+import { CONTROL_PLANES } from '../../labs/shared/built-cluster/drill-rules.ts'
 import {
   type GraderContext,
   type Verdict,

@@ -1,38 +1,24 @@
-/** Judges the way out of the outage: customers are served, no order is booked twice, and all workers are back. */
-import { allBack, bookedTwice, service, whole } from '../../labs/cannot-pay/health.ts'
+/** Judges the way out of the outage: no order is booked twice, and all workers are back. */
+import { allBack, bookedTwice, whole } from '../../labs/cannot-pay/health.ts'
 import { ALARM_MIN_MS } from '../../labs/cannot-pay/limits.ts'
-import { type Need, STABLE_MS, unmet } from '../../labs/needs.ts'
 import {
   type GraderContext,
   type History,
   type Interval,
+  type Need,
   type Verdict,
-  appUp,
+  STABLE_MS,
   clip,
   complement,
   fail,
+  firstMet,
   lengthOf,
+  notMet,
   notObserved,
   pass,
   seconds,
+  unmet,
 } from '../../src/grading/index.ts'
-import { firstMet, notMet } from '../needs-met.ts'
-
-export function served(context: GraderContext): Verdict {
-  const { history } = context
-  const met = firstMet(context, service(history))
-  if (!met) return notMet(context, service(history))
-  return pass(
-    `The page answers, and orders are booked. The outage lasted ${seconds(met.from - (history.readyMs ?? 0))} s.`,
-    appUp(history, 'page').evidence({ from: met.from, to: met.from + STABLE_MS }),
-  )
-}
-
-/** The verdict of later tasks while the outage lasts; null once it has ended. */
-export function stillOut(context: GraderContext): Verdict | null {
-  if (firstMet(context, service(context.history))) return null
-  return fail('outage-lasts', 'The outage is not over. End it first.')
-}
 
 /** The incident ends when all workers are back. Mistakes after that belong to the last task, which can be repeated. */
 export function booksCorrect(context: GraderContext): Verdict {
@@ -74,8 +60,7 @@ export function nothingLeft(context: GraderContext): Verdict {
 
 function missing(context: GraderContext, needs: readonly Need[], todo: string): Verdict {
   const [first] = unmet(needs, context.now())
-  return (
-    stillOut(context) ??
-    (first ? fail(first.code, `At the moment, ${first.symptom}. ${todo}`) : notMet(context, needs))
-  )
+  return first
+    ? fail(first.code, `At the moment, ${first.symptom}. ${todo}`)
+    : notMet(context, needs)
 }

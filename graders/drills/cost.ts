@@ -1,5 +1,5 @@
 /** Judges the answer to "what did it cost?" against what the recorder saw between the failure and its repair. */
-import { hasLeader } from '../../labs/drills/health.ts'
+import { hasLeader } from '../../labs/shared/leaders.ts'
 import { COST_TRIES, INTERRUPTED_MS, READING_ERROR_MS } from '../../labs/drills/limits.ts'
 import {
   type GraderContext,

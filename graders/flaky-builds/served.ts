@@ -27,7 +27,9 @@ export function runnersServed({ history, now }: GraderContext): Verdict {
     )
   }
   const last = history.app(PROBE, 'boot').findLast(({ ok }) => !ok)
-  return last && now() - last.to > LULL_MS
+  if (!last)
+    return fail('requests-fail', `No request of the runners has been seen to fail yet. ${GOAL}`)
+  return now() - last.to > LULL_MS
     ? fail('not-stable-yet', `The latest requests of the runners have succeeded. ${GOAL}`)
     : fail('requests-fail', `Some requests of the runners fail. ${GOAL}`)
 }

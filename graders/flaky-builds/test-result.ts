@@ -1,19 +1,17 @@
-/** Judges the last test: after the rolling restart, the runners must spread and be served without help. */
+/** Judges a test: after the rolling restart, the runners must spread and be served. */
 import {
-  TEST_BEGAN,
-  TEST_ENDED,
-  TEST_RESTARTED,
+  RESTARTED,
   recovered,
   serverAway,
   spreadAt,
   stable,
 } from '../../labs/flaky-builds/health.ts'
-import { MOST_PERCENT, RECOVERY_MS, STABLE_MS } from '../../labs/flaky-builds/limits.ts'
+import { MOST_PERCENT, STABLE_MS } from '../../labs/flaky-builds/limits.ts'
 import { PROBE } from '../../labs/flaky-builds/scene.ts'
 import {
   type GraderContext,
   type History,
-  type Interval,
+  type TestRecord,
   type Verdict,
   appUp,
   during,
@@ -23,63 +21,25 @@ import {
   overlaps,
   pass,
 } from '../../src/grading/index.ts'
-import { helpDuring } from '../help.ts'
-import { runnersServed } from './served.ts'
 
 const SHARE = `no server may have more than ${MOST_PERCENT} % of the connections`
-const RETRY = 'Change the cluster, and run lab start again.'
 
-export function testPassed(context: GraderContext): Verdict {
-  const { history } = context
-  const began = history.notes(TEST_BEGAN).at(-1)
-  if (!began) return notTested(context)
-  const [restarted, ended] = [TEST_RESTARTED, TEST_ENDED].map((topic) =>
-    history.notes(topic).find(({ ms }) => ms >= began.ms),
-  )
-  if (!ended) return fail('test-running', 'The test is running. Change nothing.')
-
-  const evidence = [...began.evidence, ...ended.evidence]
-  const window = { from: began.ms, to: ended.ms }
-  if (!restarted || ended.values.disturbed || isDisturbed(history, window)) {
+export function testPassed({ history }: GraderContext, { window, notes }: TestRecord): Verdict {
+  if (history.pauses().some((pause) => overlaps(pause, window)))
     return fail(
-      'disturbed',
-      'The lab was paused during the test, or a machine, an API server or HAProxy was disturbed. So the test proves nothing. Run lab start again.',
-      evidence,
+      'paused',
+      'The lab was paused, which made all runners connect again. So the test proves nothing.',
     )
-  }
-  return judge(stable(history, recovered(history), { from: restarted.ms, to: ended.ms }), {
+  const afterRestart = { from: notes(RESTARTED)[0]?.ms ?? window.to, to: window.to }
+  const spread = spreadWords(history, window.to)
+  return judge(stable(history, recovered(history), afterRestart), {
     yes: () =>
-      pass(
-        `After the rolling restart, all runners were served without your help. ${spreadWords(history, ended.ms)}`,
-        evidence,
-      ),
+      pass(`After the rolling restart, all runners were served without your help. ${spread}`),
     no() {
-      const [code, words] = shortfall(history, ended.ms)
-      return fail(code, `${words} ${spreadWords(history, ended.ms)} ${RETRY}`, evidence)
+      const [code, words] = shortfall(history, window.to)
+      return fail(code, `${words} ${spread}`)
     },
   })
-}
-
-/** What the test does would give the cause away, so only a learner who has ended the outage reads it. */
-function notTested(context: GraderContext): Verdict {
-  if (runnersServed(context).status !== 'pass')
-    return fail('outage-lasts', 'The outage is not over. End it first.')
-  return fail(
-    'not-tested',
-    `The outage began with a rolling restart of the API servers, and the test repeats its effect on the clients. Within ${RECOVERY_MS / 1000} s, all requests must succeed for ${STABLE_MS / 1000} s, and ${SHARE}. Prepare the cluster, and run lab start.`,
-  )
-}
-
-/** Each of these makes the runners connect again. */
-function isDisturbed(history: History, window: Interval): boolean {
-  const isInside = (ms: number | null) => ms !== null && ms >= window.from && ms <= window.to
-  return (
-    history.pauses().some((pause) => overlaps(pause, window)) ||
-    helpDuring(history, window).length > 0 ||
-    history
-      .processes()
-      .some(({ component, exitMs }) => component === 'kube-apiserver' && isInside(exitMs))
-  )
 }
 
 function shortfall(history: History, endMs: number): readonly [code: string, words: string] {

@@ -1,6 +1,6 @@
 /** Checks that `report` started from zero while the node of the leading autoscaler was lost. */
-import { outcomeOf, recordedRequests } from '../../labs/knative-requests/requests.ts'
-import { AUTOSCALERS, SERVING, WORKERS } from '../../labs/knative-requests/scene.ts'
+import { outcomeOf, recordedRequests } from '../../labs/shared/knative-shop/requests.ts'
+import { AUTOSCALERS, SERVING, WORKERS } from '../../labs/shared/knative-shop/scene.ts'
 import {
   type GraderContext,
   type History,

@@ -1,5 +1,5 @@
 /** Checks that the shop's customers noticed nothing while a worker with an activator was drained. */
-import { ACTIVATORS, SHOP, WORKERS, revisionOf } from '../../labs/knative-requests/scene.ts'
+import { ACTIVATORS, SHOP, WORKERS, revisionOf } from '../../labs/shared/knative-shop/scene.ts'
 import {
   type GraderContext,
   type History,

@@ -1,7 +1,7 @@
 /** Compares the learner's requests for `report` with its Pods, because root on cp-1 can write to the gateway's log. */
-import { QUICK_MS } from '../../labs/knative-requests/limits.ts'
-import type { Request } from '../../labs/knative-requests/requests.ts'
-import { REPORT_PODS } from '../../labs/knative-requests/scene.ts'
+import { QUICK_MS } from '../../labs/shared/knative-shop/limits.ts'
+import type { Request } from '../../labs/shared/knative-shop/requests.ts'
+import { REPORT_PODS } from '../../labs/shared/knative-shop/scene.ts'
 import type { History, PodLife } from '../../src/grading/index.ts'
 
 export const isReadyAt = ({ readySpans }: PodLife, ms: number): boolean =>

@@ -1,5 +1,4 @@
 /** Checks the outage after the certificates have expired, and its repair. */
-import { STABLE_MS } from '../../labs/needs.ts'
 import { PROXIES } from '../../labs/mesh-issuer/watch.ts'
 import {
   type GraderContext,
@@ -10,6 +9,7 @@ import {
   judge,
   pass,
   soFar,
+  STABLE_MS,
 } from '../../src/grading/index.ts'
 import { notRenewed } from './mesh.ts'
 

@@ -9,8 +9,8 @@ import {
   fail,
   pass,
   seconds,
+  STABLE_MS,
 } from '../../src/grading/index.ts'
-import { STABLE_MS } from '../../labs/needs.ts'
 import {
   answeredUntil,
   covers,

@@ -1,5 +1,5 @@
 /** What the Pods of Linkerd and of the shop did, and what the shop's users got. */
-import { SHOP_PROBE } from '../../labs/meshed-shop.ts'
+import { SHOP_PROBE } from '../../labs/shared/meshed-shop.ts'
 import {
   type AppSample,
   type History,

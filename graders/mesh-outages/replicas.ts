@@ -1,5 +1,4 @@
 /** Checks that every component has a replica on each worker, and that the shop can be updated with one worker off. */
-import { STABLE_MS } from '../../labs/needs.ts'
 import {
   type FaultSpan,
   type GraderContext,
@@ -11,6 +10,7 @@ import {
   faultSpans,
   listed,
   pass,
+  STABLE_MS,
 } from '../../src/grading/index.ts'
 import { COMPONENTS } from '../linkerd/control-plane.ts'
 import { bestOf, covers, isReadyAt, servingAt, shopPods, unlessServed } from './mesh.ts'

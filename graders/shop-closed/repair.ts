@@ -1,13 +1,15 @@
 /** Judges the way out: first the customers are served, by whatever means, and then the cluster is healthy again. */
-import { STABLE_MS, allStable, unmet } from '../../labs/needs.ts'
 import { needs, shopAnswers } from '../../labs/shop-closed/health.ts'
 import { WORKERS } from '../../labs/shop-closed/scene.ts'
 import {
   type GraderContext,
   type Verdict,
+  STABLE_MS,
+  allStable,
   fail,
   pass,
   unanswered,
+  unmet,
 } from '../../src/grading/index.ts'
 
 const STABLE = `for ${STABLE_MS / 1000} s without a break`
@@ -21,17 +23,10 @@ export function customersServed({ history, now }: GraderContext): Verdict {
     : fail('shop-fails', `The shop does not answer. Its Pods must answer http://lb/ ${STABLE}.`)
 }
 
-/** The verdict of later tasks until the shop has answered; undefined after that. */
-export function stillClosed(context: GraderContext): Verdict | undefined {
-  if (customersServed(context).status === 'pass') return undefined
-  return fail('outage-lasts', 'The shop does not answer yet. Serve the customers first.')
-}
-
 export async function clusterRepaired(context: GraderContext): Promise<Verdict> {
   const [lacking] = unmet(needs(context.history), context.now())
   const goal = `Everything must work ${STABLE}.`
   return (
-    stillClosed(context) ??
     (lacking && fail(lacking.code, `At the moment, ${lacking.symptom}. ${goal}`)) ??
     (await cutOffWorker(context)) ??
     pass('All nodes are Ready, and the shop and cluster DNS have ready Pods.')

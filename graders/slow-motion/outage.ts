@@ -1,5 +1,11 @@
 /** Judges the way out of the outage: writes are fast again, and afterwards the cluster lacks nothing. */
-import { REPAIRED, hasHeld, whatIsMissing, writesFast } from '../../labs/slow-motion/health.ts'
+import {
+  REPAIRED,
+  hasHeld,
+  slowness,
+  whatIsMissing,
+  writesFast,
+} from '../../labs/slow-motion/health.ts'
 import { RESTART_MS, STABLE_MS } from '../../labs/slow-motion/limits.ts'
 import {
   type GraderContext,
@@ -14,8 +20,9 @@ export function outageEnded({ history, now }: GraderContext): Verdict {
   const fast = writesFast(history)
   const evidence = fast.evidence({ from: now() - STABLE_MS, to: now() })
   if (now() - STABLE_MS < readyMs || !hasHeld(fast, STABLE_MS, now())) {
-    const goal = `They must be fast for ${STABLE_MS / 1000} s, for every user of the load balancer.`
-    return fail('writes-slow', `Changes to the cluster are slow, or fail. ${goal}`, evidence)
+    const goal = `Writes must be fast for ${STABLE_MS / 1000} s at every API server in rotation.`
+    const seen = slowness(history, now())
+    return fail('writes-slow', seen ? `In the last seconds, ${seen}. ${goal}` : goal, evidence)
   }
   if (hasRestarted(history, Math.max(readyMs, now() - RESTART_MS))) {
     return fail(
@@ -38,10 +45,13 @@ function hasRestarted(history: History, sinceMs: number): boolean {
     .some(({ startMs, exitMs }) => (exitMs ?? startMs ?? 0) > sinceMs)
 }
 
-/** The verdict of the later tasks until the lab has repaired the disk; then null. */
-export function incidentLasts({ history }: GraderContext): Verdict | null {
+/** The verdict until the lab has replaced the disk; then null. */
+function incidentLasts({ history }: GraderContext): Verdict | null {
   if (history.notes(REPAIRED).length > 0) return null
-  return fail('incident-lasts', 'The incident is not over. End the outage, and name its cause.')
+  return fail(
+    'incident-lasts',
+    'The cause is still there. Name it, and the lab repairs it for you.',
+  )
 }
 
 export async function clusterComplete(context: GraderContext): Promise<Verdict> {

@@ -2,6 +2,7 @@
 import {
   ORDER_LOST,
   clusterComplete,
+  failingAt,
   lacks,
   stable,
   usersServed,
@@ -28,7 +29,7 @@ function firstHeld({ history, now }: GraderContext, fact: Timeline): Interval | 
   return found?.seen === 'yes' ? { from: found.value.from, to: found.value.from + STABLE_MS } : null
 }
 
-function ordersLost({ history }: GraderContext): Verdict | null {
+export function ordersLost({ history }: GraderContext): Verdict | null {
   const [lost] = history.notes(ORDER_LOST)
   if (!lost) return null
   const todo = 'Reset the lab, and end the outage without losing data.'
@@ -39,6 +40,8 @@ export function outageEnded(context: GraderContext): Verdict {
   const { history } = context
   const served = usersServed(history)
   const period = firstHeld(context, served)
+  const place = failingAt(history, context.now())
+  const seen = place ? `Writes failed or took more than a second at ${place}. ` : ''
   return (
     ordersLost(context) ??
     (period
@@ -46,25 +49,13 @@ export function outageEnded(context: GraderContext): Verdict {
           `All requests succeed. The outage lasted ${seconds(period.from - (history.readyMs ?? 0))} s.`,
           served.evidence(period),
         )
-      : fail(
-          'requests-fail',
-          `Requests to the API fail, or take more than a second. All of them must succeed ${FOR_A_WHILE}.`,
-        ))
-  )
-}
-
-/** The verdict of later tasks while the first one fails; null once it passes. */
-export function outageLasts(context: GraderContext): Verdict | null {
-  const isOver = firstHeld(context, usersServed(context.history)) !== null
-  return (
-    ordersLost(context) ??
-    (isOver ? null : fail('outage-lasts', 'The outage is not over. End it first.'))
+      : fail('requests-fail', `${seen}All requests to the API must succeed ${FOR_A_WHILE}.`))
   )
 }
 
 export function leftComplete(context: GraderContext): Verdict {
   const { history, now } = context
-  const earlier = outageLasts(context)
+  const earlier = ordersLost(context)
   if (earlier) return earlier
   const complete = clusterComplete(history)
   const period = firstHeld(context, complete)

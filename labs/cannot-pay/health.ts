@@ -3,6 +3,7 @@ import {
   type AppSample,
   type History,
   type Interval,
+  type Need,
   allHold,
   appUp,
   doesNotHold,
@@ -11,13 +12,10 @@ import {
   overlaps,
   timeline,
 } from '../../src/grading/index.ts'
-import type { Need } from '../needs.ts'
 import { WORKERS } from './scene.ts'
 
-/** Topics of the director's notes about a test. */
-export const TEST_BEGAN = 'test'
-export const TEST_OFF = 'test-off'
-export const TEST_ENDED = 'test-end'
+/** Topic of the note that a test powers its worker off. */
+export const POWERED_OFF = 'test-off'
 
 /** The status with which the ledger's audit reports a double entry. */
 const TWICE = 409

@@ -4,6 +4,8 @@
 export const NODE_GRACE_SECONDS = 20
 /** How long the cut of a test lasts at most. The slowest right way, a taint, needs up to 55 s. */
 export const RECOVERY_MS = 75_000
+/** How long a test waits for the writer to start on the other worker, which usually takes 5 s. */
+export const MOVE_MS = 30_000
 /** How long a test waits for bookings after it has powered the worker off. */
 export const AFTER_OFF_MS = 20_000
 /** The ledger's health checks still report the past for up to 4 s, and a probe needs some time. */

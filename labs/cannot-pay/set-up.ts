@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { SetupContext } from '../../src/grading/index.ts'
-import { installLedger, ledgerAt } from './ledger/index.ts'
+import { installLedger, ledgerAt } from '../shared/ledger/index.ts'
 import { LEDGER_NODE, WORKERS, drawIncident } from './scene.ts'
 
 const HAPROXY_CONFIG = '/etc/haproxy/haproxy.cfg'

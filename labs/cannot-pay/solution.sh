@@ -33,4 +33,4 @@ kubectl -n shop rollout status deployment/payments
 kubectl -n shop delete statefulset payments --cascade=foreground
 
 until lab start; do sleep 2; done
-until_passed again
+while [[ $(lab check again) == *test-running* ]]; do sleep 2; done

@@ -42,7 +42,7 @@ export const tasks: readonly TaskSpec[] = [
       '*': [
         START,
         IS_IT_ALIVE,
-        'Did the old Pod book orders during the outage? Then answer "NODE network", and otherwise "NODE power". After the outage, the timeline shows it, too.',
+        'Did the old Pod book orders during the outage? Then answer "NODE network", and otherwise "NODE power".',
       ],
     },
   },
@@ -87,7 +87,6 @@ export const tasks: readonly TaskSpec[] = [
         TOKEN,
       ],
       'no-recovery': ['What did you have to do by hand in the incident?', REPLACE, TOKEN],
-      disturbed: ['Run lab start again, and only watch until the test is over.'],
       'test-running': ['Watch the ledger: curl -s http://w-3:8090/entries | tail'],
       '*': [
         'You need two things: a new Pod must start without you, and the old Pod must do no harm if it still runs.',

@@ -9,25 +9,16 @@ import {
   componentUp,
   doesNotHold,
   inRotation,
-  leaderships,
   memberUp,
   nodeCordoned,
   nodeReady,
   overlaps,
   podsReady,
-  timeline,
   writesUp,
 } from '../../src/grading/index.ts'
+import { hasLeader } from '../shared/leaders.ts'
 import { BALANCERS, CONTROL_PLANES, WORKERS } from './failures.ts'
 import { RECENT_MS } from './limits.ts'
-
-/** Holds while a process of `component` runs and holds its lease. */
-export function hasLeader(history: History, component: string): Timeline {
-  const terms = leaderships(history, component)
-    .filter(({ run }) => run !== null)
-    .map(({ from, to, evidence }) => ({ from, to: to ?? Infinity, evidence }))
-  return timeline(terms, [...history.gaps('leases'), ...history.gaps('processes')], terms)
-}
 
 /** Holds while every part of the cluster works, including the standbys. */
 export function clusterWorks(history: History): Timeline {

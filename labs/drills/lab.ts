@@ -18,6 +18,7 @@ export const lab = defineLab({
   probes: [{ name: 'web', url: 'http://lb/', everyMs: 250 }],
   setup,
   direct,
+  recordsSteps: true,
   engines: ['namespaces'],
   notOn: { kind: 'kind sets up one load balancer, and this lab has two that share an address' },
   tasks: PARTS.flatMap((_, i) => tasksOfDrill(i + 1)),

@@ -11,13 +11,11 @@ import {
   timeline,
   union,
 } from '../../src/grading/index.ts'
-import { MOST_PERCENT, STABLE_MS } from './limits.ts'
+import { MOST_PERCENT, RUNNERS, STABLE_MS } from './limits.ts'
 import { BALANCER, PROBE, SERVERS } from './scene.ts'
 
-/** Topics of the director's notes about a test, in their order. */
-export const TEST_BEGAN = 'test'
-export const TEST_RESTARTED = 'test-restarted'
-export const TEST_ENDED = 'test-end'
+/** Topic of the note that a test's rolling restart is over. */
+export const RESTARTED = 'test-restarted'
 
 /** The open connections of the API servers from `ms` on. */
 export interface Spread {
@@ -57,10 +55,11 @@ export function wasOverfull(history: History, server: string, ms: number): boole
 
 /** Holds while all servers are in rotation, none has too large a share, and all runners are served. */
 export function recovered(history: History): Timeline {
-  const told = spreads(history).map(({ ms, overfull, evidence }, i, all) => {
-    return { from: ms, to: all[i + 1]?.ms ?? Infinity, overfull, evidence }
+  const told = spreads(history).map(({ ms, overfull, total, evidence }, i, all) => {
+    return { from: ms, to: all[i + 1]?.ms ?? Infinity, overfull, total, evidence }
   })
-  const even = told.filter(({ overfull }) => overfull === undefined)
+  // After a reload, the old HAProxy process keeps its connections, and the new one shows too few to judge.
+  const even = told.filter(({ overfull, total }) => overfull === undefined && total > RUNNERS / 2)
   return allHold(
     timeline(even, history.gaps(`balancer/${BALANCER}`), told),
     ...SERVERS.map((server) => inRotation(history, BALANCER, server)),

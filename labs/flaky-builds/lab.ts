@@ -1,7 +1,8 @@
 /** An incident: a rolling restart leaves most long-lived connections on one API server, which then refuses requests. */
-import { defineLab } from '../../src/grading/index.ts'
-import { direct } from './direct.ts'
-import { PROBE } from './scene.ts'
+import { defineIncident } from '../../src/grading/index.ts'
+import { keepRunners } from './runners.ts'
+import { test } from './test-run.ts'
+import { PROBE, restartOrder } from './scene.ts'
 import { setup } from './set-up.ts'
 
 const CONNECTIONS = `ssh lb-1 "echo 'show stat' | socat - /var/lib/haproxy/admin.sock | cut -d, -f2,5"`
@@ -16,7 +17,7 @@ const PREVENT = [
   'On lb-1, set balance leastconn in /etc/haproxy/haproxy.cfg, and restart HAProxy. Or add --goaway-chance=0.02 to each API server, one after the other. A smaller chance is too slow for this test.',
 ]
 
-export const lab = defineLab({
+export const lab = defineIncident({
   id: 'flaky-builds',
   title: 'Flaky builds',
   module: 'incidents',
@@ -25,7 +26,13 @@ export const lab = defineLab({
   probes: [{ name: PROBE, url: 'api-load', everyMs: 500 }],
   recorder: { writes: 'sparse' },
   setup,
-  direct,
+  alert: { name: 'BuildsFailing', summary: 'Builds fail in a step that calls the Kubernetes API.' },
+  story: (seed) => ({
+    trigger: `The API servers were restarted one after the other, beginning with ${restartOrder(seed)[0]}.`,
+    rootCause: `The runners keep their connections, and round robin balances only new ones. Most runners ended up on ${restartOrder(seed)[0]}, which had too few seats for them and answered with 429.`,
+  }),
+  meanwhile: keepRunners,
+  test,
   engines: ['namespaces'],
   notOn: { kind: 'this lab needs HAProxy and a kind of fault that the engine kind does not have' },
   tasks: [
@@ -68,7 +75,6 @@ export const lab = defineLab({
           ...PREVENT,
         ],
         'fails-again': ['Closing the connections has helped only once.', ...PREVENT],
-        disturbed: ['Run lab start again, and only watch until the test is over.'],
         'test-running': [`Watch the connections: ${CONNECTIONS}`],
         '*': PREVENT,
       },

@@ -52,8 +52,3 @@ export async function pileUp(lab: Lab, isNeedless = () => false): Promise<void> 
   }
   await lab.until('the incident to begin', isPiledUp, PILE_UP_LIMIT_MS)
 }
-
-/** The process that takes new connections. It changes with each reload. */
-export async function balancerProcess(lab: Lab): Promise<string | undefined> {
-  return /^Pid: (\d+)/m.exec(await ask(lab, 'show info'))?.[1]
-}

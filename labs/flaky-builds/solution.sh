@@ -8,4 +8,4 @@ lab answer where "$(head -1 connections | cut -d, -f1)"
 ssh lb-1 "sed -i 's/balance roundrobin/balance leastconn/' /etc/haproxy/haproxy.cfg && systemctl restart haproxy"
 
 until lab start; do sleep 2; done
-until lab check again >/dev/null; do sleep 2; done
+while [[ $(lab check again) == *test-running* ]]; do sleep 2; done

@@ -9,9 +9,10 @@ import {
   faultSpans,
   listed,
 } from '../../src/grading/index.ts'
+import { placeOrders } from '../shared/orders.ts'
 import { playFault } from './faults.ts'
 import { FULL_MINUTES, MAX_MINUTES, MIN_MINUTES } from './limits.ts'
-import { placeOrders, readOrders } from './orders.ts'
+import { readOrders } from './orders.ts'
 import { CONTROL_PLANES, type Settings, budgetsOf, settingsOf, shortGameWords } from './rules.ts'
 import { scheduleOf } from './schedule.ts'
 

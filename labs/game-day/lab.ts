@@ -46,6 +46,7 @@ export const lab = defineLab({
   probes: [{ name: 'web', url: 'http://lb/', everyMs: 200 }],
   setup,
   direct: playGames,
+  recordsSteps: true,
   engines: ['namespaces'],
   notOn: { kind: 'kind sets up one load balancer, and this lab has two that share an address' },
   tasks: [

@@ -28,7 +28,5 @@ export const INSTRUCTOR_FAULTS = 3
 export const WRITES_BUDGET_A_FAULT_MS = 5_000
 export const APP_BUDGET_A_FAULT_MS = 4_000
 
-/** Time between two orders. A full game then adds 1,800 small objects to etcd. */
-export const ORDER_EVERY_MS = 500
 /** How often a member that does not answer is asked again after the game. */
 export const READ_AGAIN_MS = 2_000

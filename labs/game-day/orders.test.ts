@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Director } from '../../src/grading/index.ts'
-import { placeOrders, readOrders } from './orders.ts'
+import { placeOrders } from '../shared/orders.ts'
+import { readOrders } from './orders.ts'
 
 const key = (name: string): string => `/registry/configmaps/orders/${name}`
 

@@ -1,6 +1,6 @@
 /** Prepares a cluster that looks highly available, but has the weaknesses that the course has shown. */
 import type { SetupContext } from '../../src/grading/index.ts'
-import { ORDERS } from './orders.ts'
+import { ORDERS } from '../shared/orders.ts'
 import { BALANCERS, WORKERS } from './rules.ts'
 import { onlyServerOf } from './schedule.ts'
 

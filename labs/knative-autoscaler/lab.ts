@@ -1,9 +1,9 @@
 import { type SetupContext, defineLab } from '../../src/grading/index.ts'
-import { moveToControlPlane } from '../knative-requests/placement.ts'
-import { recordRequests } from '../knative-requests/requests.ts'
-import { CUSTOMERS, SERVING, WORKERS } from '../knative-requests/scene.ts'
-import { shortenTimers, startServices } from '../knative-requests/services.ts'
-import { kubectl } from '../kubectl.ts'
+import { moveToControlPlane } from '../shared/knative-shop/placement.ts'
+import { recordRequests } from '../shared/knative-shop/requests.ts'
+import { CUSTOMERS, SERVING, WORKERS } from '../shared/knative-shop/scene.ts'
+import { shortenTimers, startServices } from '../shared/knative-shop/services.ts'
+import { kubectl } from '../shared/kubectl.ts'
 import { tasks } from './tasks.ts'
 
 const ON_WORKERS = {

@@ -1,9 +1,9 @@
 import { type SetupContext, defineLab } from '../../src/grading/index.ts'
-import { kubectl } from '../kubectl.ts'
-import { CONTROL_PLANE_TAINT, moveToControlPlane } from './placement.ts'
-import { recordRequests } from './requests.ts'
-import { CUSTOMERS, SERVING, WORKERS } from './scene.ts'
-import { shortenTimers, startServices } from './services.ts'
+import { kubectl } from '../shared/kubectl.ts'
+import { CONTROL_PLANE_TAINT, moveToControlPlane } from '../shared/knative-shop/placement.ts'
+import { recordRequests } from '../shared/knative-shop/requests.ts'
+import { CUSTOMERS, SERVING, WORKERS } from '../shared/knative-shop/scene.ts'
+import { shortenTimers, startServices } from '../shared/knative-shop/services.ts'
 import { tasks } from './tasks.ts'
 
 export const lab = defineLab({

@@ -12,10 +12,6 @@ import { PATIENCE_MS, STABLE_MS } from './limits.ts'
 
 type Lab = Pick<GraderContext, 'history' | 'now'>
 
-/** Topics of the director's notes. The second note has the values of `Findings`, unless the test has broken off. */
-export const TEST_BEGAN = 'test'
-export const TEST_ENDED = 'test-end'
-
 /** The latest period for which the recorder has its answers, if every write of an administrator was fast in it. */
 export function servedLately({ history, now }: Lab): Interval | undefined {
   const readyMs = history.readyMs ?? Infinity

@@ -1,11 +1,13 @@
 /** An incident: an agent on every worker keeps the seats busy that the administrators need. */
-import { defineLab } from '../../src/grading/index.ts'
-import { direct } from './direct.ts'
+import { defineIncident } from '../../src/grading/index.ts'
+import { followAgents } from './load.ts'
+import { culpritOf } from './scene.ts'
+import { test } from './test-run.ts'
 import { SEATS } from './limits.ts'
 import { setup } from './set-up.ts'
 import { tasks } from './tasks.ts'
 
-export const lab = defineLab({
+export const lab = defineIncident({
   id: 'kubectl-hangs',
   title: 'kubectl hangs',
   module: 'incidents',
@@ -15,7 +17,20 @@ export const lab = defineLab({
   timers: { apiServerSeats: SEATS },
   recorder: { latency: true },
   setup,
-  direct,
+  alert: {
+    name: 'DeployJobsFailing',
+    summary: 'The last three deploy jobs have run into their timeout.',
+  },
+  story(seed) {
+    const { namespace, name, current } = culpritOf(seed)
+    return {
+      trigger: `Version ${current} of the DaemonSet ${namespace}/${name} was rolled out, and flooded every API server with slow requests.`,
+      rootCause:
+        'The vendor’s FlowSchema put the agent into the priority level global-default, which administrators and the pipeline use, too. The agent took all seats of that level, and their requests waited behind it.',
+    }
+  },
+  meanwhile: followAgents,
+  test,
   engines: ['namespaces'],
   notOn: { kind: 'this lab needs a fault that halab cannot inject on kind' },
   tasks,

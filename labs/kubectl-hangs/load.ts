@@ -1,5 +1,5 @@
 /**
- * Keeps the hidden API load in step with the agent. Its Pods send no requests, and the clients of `api-load` act for them,
+ * Keeps the hidden API load in step with the agent. The clients of `api-load` flood the API servers for its Pods,
  * so each way of stopping the Pods must stop the clients, too.
  */
 import {
@@ -12,10 +12,20 @@ import {
   listed,
   nodeFrozen,
   nodePower,
+  testsOf,
   unplugged,
 } from '../../src/grading/index.ts'
 import { FOLLOW_EVERY_MS, REQUESTS_PER_POD } from './limits.ts'
-import { AGENTS, type Agent, CONTROL_PLANES, WORKERS, culpritOf, imageOf, userOf } from './scene.ts'
+import {
+  AGENTS,
+  type Agent,
+  CONTROL_PLANES,
+  WORKERS,
+  culpritOf,
+  faultyTags,
+  imageOf,
+  userOf,
+} from './scene.ts'
 
 /** Topic of the notes whose value `idle` names the agents that do not work on every worker. */
 export const AGENTS_NOTE = 'agents'
@@ -35,27 +45,16 @@ interface Pod {
   readonly status: { readonly phase: string }
 }
 
-/** What a test and the follower of the Pods tell each other. */
-export interface Load {
-  /** Requests of each faulty Pod at each API server. */
-  perPod: number
-  /** The user of the clients. The learner may give the Pods another ServiceAccount. */
-  user: string
-}
+export const loadServer = (lab: SetupContext, target: string, user: string, amount: number) =>
+  lab.fault({ fault: 'api-load', target, amount, user, hidden: true })
 
-export function initialLoad(seed: number): Load {
-  const { namespace, name } = culpritOf(seed)
-  return { perPod: REQUESTS_PER_POD, user: userOf(namespace, name) }
+/** The agent that the running test has made faulty, or else that of the outage, with the requests of each of its Pods. */
+function flooding({ history, seed }: Director): { agent: Agent; perPod: number } {
+  const test = testsOf(history).at(-1)
+  const values = test?.isOver === false ? test.strikes[0]?.values : undefined
+  const agent = AGENTS.find(({ name }) => name === values?.agent) ?? culpritOf(seed)
+  return { agent, perPod: Number(values?.perPod ?? REQUESTS_PER_POD) }
 }
-
-export const loadServer = (lab: SetupContext, target: string, load: Load, pods: number) =>
-  lab.fault({
-    fault: 'api-load',
-    target,
-    amount: load.perPod * pods,
-    user: load.user,
-    hidden: true,
-  })
 
 /** The agent's load on this API server, if it has one now. */
 export const loadOn = (history: History, server: string): FaultSpan | undefined =>
@@ -63,12 +62,19 @@ export const loadOn = (history: History, server: string): FaultSpan | undefined 
     ({ node, hidden, to }) => node === server && hidden && to === Infinity,
   )
 
-export async function followAgents(director: Director, load: Load): Promise<never> {
+export async function followAgents(director: Director): Promise<never> {
+  const { namespace, name } = culpritOf(director.seed)
+  const load = { user: userOf(namespace, name) }
   for (;;) {
     // While the API does not answer, everything stays as it is. After a reset, `sleep` throws and ends the loop.
     await follow(director, load).catch(() => undefined)
     await director.sleep(FOLLOW_EVERY_MS)
   }
+}
+
+/** The user of the clients. The learner may give the Pods another ServiceAccount. */
+interface Load {
+  user: string
 }
 
 async function follow(director: Director, load: Load): Promise<void> {
@@ -80,9 +86,10 @@ async function follow(director: Director, load: Load): Promise<void> {
     const pods = await workingPods(director, agent, running)
     if (!WORKERS.every((worker) => pods.some(({ spec }) => spec.nodeName === worker)))
       idle.push(agent.name)
-    if (agent !== culpritOf(director.seed)) continue
+    if (agent !== flooding(director).agent) continue
+    const images = faultyTags(director.seed, agent).map(imageOf)
     const faulty = pods.filter(({ spec }) =>
-      spec.containers.some(({ image }) => image === imageOf(agent.current)),
+      spec.containers.some(({ image }) => images.includes(image)),
     )
     await adjust(director, load, faulty)
   }
@@ -135,13 +142,13 @@ async function adjust(director: Director, load: Load, faulty: readonly Pod[]): P
   const user = first ? userOf(first.metadata.namespace, first.spec.serviceAccountName) : load.user
   const isSameUser = user === load.user
   load.user = user
-  const pods = Math.min(faulty.length, WORKERS.length)
+  const wanted = Math.min(faulty.length, WORKERS.length) * flooding(director).perPod
   for (const target of CONTROL_PLANES) {
     const amount = loadOn(history, target)?.amount ?? 0
-    if (amount === load.perPod * pods && isSameUser) continue
+    if (amount === wanted && isSameUser) continue
     if (amount > 0) await director.fault({ fault: 'end-api-load', target, hidden: true })
     // A client that finds no server would pause for up to 30 s.
-    if (pods > 0 && history.api(target, 'readyz').at(-1)?.ok)
-      await loadServer(director, target, load, pods)
+    if (wanted > 0 && history.api(target, 'readyz').at(-1)?.ok)
+      await loadServer(director, target, user, wanted)
   }
 }

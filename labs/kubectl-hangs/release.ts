@@ -1,5 +1,6 @@
 /** The agents' manifests, and how they are installed. The learner finds them in `~/manifests`, so they have no comments. */
 import type { SetupContext } from '../../src/grading/index.ts'
+import { AGENT_FOLDER } from './agent-program.ts'
 import { type Agent, imageOf, levelOf } from './scene.ts'
 
 type Lab = Pick<SetupContext, 'exec' | 'seed'>
@@ -45,7 +46,7 @@ kind: FlowSchema
 metadata: { name: ${name} }
 spec:
   matchingPrecedence: 1000
-  priorityLevelConfiguration: { name: ${levelOf(seed, agent)} }
+  priorityLevelConfiguration: { name: ${levelOf(seed, agent, tag)} }
   rules:
     - subjects:
         - { kind: ServiceAccount, serviceAccount: { name: ${name}, namespace: ${namespace} } }
@@ -59,7 +60,10 @@ export function daemonSetOf(agent: Agent, tag: string): string {
   const { namespace, name } = agent
   return `apiVersion: apps/v1
 kind: DaemonSet
-metadata: { name: ${name}, namespace: ${namespace} }
+metadata:
+  name: ${name}
+  namespace: ${namespace}
+  annotations: { kubernetes.io/change-cause: 'release ${name} ${tag}' }
 spec:
   selector:
     matchLabels: { app: ${name} }
@@ -74,5 +78,10 @@ spec:
       containers:
         - name: agent
           image: ${imageOf(tag)}
+          command: [${AGENT_FOLDER}/${name}]
+          volumeMounts:
+            - { name: program, mountPath: ${AGENT_FOLDER}, readOnly: true }
+      volumes:
+        - { name: program, hostPath: { path: ${AGENT_FOLDER} } }
 `
 }

@@ -11,12 +11,26 @@ export interface Agent {
   /** Tags of its image. Every agent has been upgraded, so that the history of none stands out. */
   readonly previous: string
   readonly current: string
+  /** A test installs this version, which floods the API servers. */
+  readonly next: string
 }
 
 export const AGENTS: readonly Agent[] = [
-  { namespace: 'logging', name: 'log-shipper', previous: '3.1.4', current: '3.2.0' },
-  { namespace: 'monitoring', name: 'node-stats', previous: '1.8.2', current: '1.9.0' },
-  { namespace: 'security', name: 'pod-scanner', previous: '0.14.1', current: '0.15.0' },
+  { namespace: 'logging', name: 'log-shipper', previous: '3.1.4', current: '3.2.0', next: '3.3.0' },
+  {
+    namespace: 'monitoring',
+    name: 'node-stats',
+    previous: '1.8.2',
+    current: '1.9.0',
+    next: '1.10.0',
+  },
+  {
+    namespace: 'security',
+    name: 'pod-scanner',
+    previous: '0.14.1',
+    current: '0.15.0',
+    next: '0.16.0',
+  },
 ]
 
 /** The first level is that of the administrators. */
@@ -27,11 +41,16 @@ const drawn = (seed: number): readonly Agent[] => shuffled(seed, 'agents', AGENT
 /** The agent whose current version floods the API servers. */
 export const culpritOf = (seed: number): Agent => drawn(seed)[0]!
 
-/** The priority level to which the FlowSchema of the agent's vendor sends it. */
-export const levelOf = (seed: number, agent: Agent): string => LEVELS[drawn(seed).indexOf(agent)]!
+/** The versions of the agent that flood the API servers. */
+export const faultyTags = (seed: number, agent: Agent): string[] =>
+  agent === culpritOf(seed) ? [agent.current, agent.next] : [agent.next]
+
+/** The priority level to which the FlowSchema of this release sends the agent. */
+export const levelOf = (seed: number, agent: Agent, tag: string): string =>
+  LEVELS[tag === agent.next ? 0 : drawn(seed).indexOf(agent)]!
 
 /** An unknown image would give the Pods the status `Simulated`, and a learner would rule them out. */
-export const imageOf = (tag: string): string => `halab.dev/web:${tag}`
+export const imageOf = (tag: string): string => `halab.dev/shell:${tag}`
 
 export const userOf = (namespace: string, serviceAccount: string): string =>
   `system:serviceaccount:${namespace}:${serviceAccount}`

@@ -1,9 +1,11 @@
 /** Installs and upgrades the agents, gives the learner the certificate that kubeadm would, and begins the load. */
 import type { SetupContext } from '../../src/grading/index.ts'
+import { AGENT_FOLDER, programOf } from './agent-program.ts'
 import { heldUp } from './bystanders.ts'
-import { initialLoad, loadServer } from './load.ts'
+import { loadServer } from './load.ts'
+import { REQUESTS_PER_POD } from './limits.ts'
 import { daemonSetOf, install, kubectl, releaseOf } from './release.ts'
-import { AGENTS, CONTROL_PLANES, WORKERS, culpritOf } from './scene.ts'
+import { AGENTS, CONTROL_PLANES, WORKERS, culpritOf, userOf } from './scene.ts'
 
 const ADMIN_CONF = '/etc/kubernetes/admin.conf'
 /** The Pods are replaced node by node, which can take more than a minute on a busy machine. */
@@ -22,12 +24,20 @@ rm -r "$PWD"`
 export async function setup(lab: SetupContext): Promise<void> {
   await renewAdministrator(lab)
   await installAgents(lab)
+  const { namespace, name } = culpritOf(lab.seed)
   for (const server of CONTROL_PLANES)
-    await loadServer(lab, server, initialLoad(lab.seed), WORKERS.length)
+    await loadServer(lab, server, userOf(namespace, name), REQUESTS_PER_POD * WORKERS.length)
   await lab.until('the first complaint', async () => (await heldUp(lab)).length > 0)
 }
 
 async function installAgents(lab: SetupContext): Promise<void> {
+  await Promise.all(
+    WORKERS.flatMap((worker) =>
+      AGENTS.map((agent) =>
+        lab.writeFile(worker, `${AGENT_FOLDER}/${agent.name}`, programOf(lab.seed, agent), 0o755),
+      ),
+    ),
+  )
   await install(
     lab,
     AGENTS.map((agent) => releaseOf(lab.seed, agent, agent.previous)),

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Gets in with the kubeconfig for emergencies, rolls the agent back, and gives it a priority level of its own.
+# Gets in with the kubeconfig for emergencies, rolls the agent back, and gives all agents a small priority level.
 until_passed() { # TASK
   until lab check "$1" >/dev/null; do sleep 2; done
 }
@@ -16,11 +16,12 @@ lab answer cause "$agent"
 rescue -n "$namespace" rollout undo "daemonset/$agent"
 until_passed serve
 
-# The next release overwrites the vendor's FlowSchema, so this one has another name. The lower precedence wins.
+# The next faulty release may come from any vendor, and overwrites that vendor's FlowSchema. So this one covers all
+# agents, and has another name. The lower precedence wins.
 kubectl apply -f - <<YAML
 apiVersion: flowcontrol.apiserver.k8s.io/v1
 kind: PriorityLevelConfiguration
-metadata: { name: $agent }
+metadata: { name: agents }
 spec:
   type: Limited
   limited:
@@ -32,17 +33,19 @@ spec:
 ---
 apiVersion: flowcontrol.apiserver.k8s.io/v1
 kind: FlowSchema
-metadata: { name: limit-$agent }
+metadata: { name: limit-agents }
 spec:
   matchingPrecedence: 950
-  priorityLevelConfiguration: { name: $agent }
+  priorityLevelConfiguration: { name: agents }
   rules:
     - subjects:
-        - { kind: ServiceAccount, serviceAccount: { name: $agent, namespace: $namespace } }
+        - { kind: ServiceAccount, serviceAccount: { name: log-shipper, namespace: logging } }
+        - { kind: ServiceAccount, serviceAccount: { name: node-stats, namespace: monitoring } }
+        - { kind: ServiceAccount, serviceAccount: { name: pod-scanner, namespace: security } }
       resourceRules:
         - { verbs: ['*'], apiGroups: ['*'], resources: ['*'], namespaces: ['*'], clusterScope: true }
 YAML
 until_passed no-shortcut
 
 until lab start; do sleep 2; done
-while [[ $(lab check again) =~ not-tested|test-running ]]; do sleep 2; done
+while [[ $(lab check again) == *test-running* ]]; do sleep 2; done

@@ -10,8 +10,8 @@ const DIAGNOSIS = [
 const ROLL_BACK =
   'kubectl -n NAMESPACE rollout history daemonset shows an earlier version of that agent. Return to it: kubectl -n NAMESPACE rollout undo daemonset/NAME'
 const OWN_LEVEL = [
-  'Create a PriorityLevelConfiguration of the type Limited for the agent alone, with nominalConcurrencyShares: 10 and borrowingLimitPercent: 0. kubectl get prioritylevelconfiguration workload-low -o yaml is an example.',
-  'Copy the vendor’s FlowSchema from ~/manifests under another name. Give the copy your level and matchingPrecedence: 950, because the lowest number wins. Then run lab start.',
+  'Create a PriorityLevelConfiguration of the type Limited for the agents, with nominalConcurrencyShares: 10 and borrowingLimitPercent: 0. kubectl get prioritylevelconfiguration workload-low -o yaml is an example.',
+  'Copy a vendor’s FlowSchema from ~/manifests under another name, and list the ServiceAccounts of all three agents in it. Give it your level and matchingPrecedence: 950, because the lowest number wins. Then run lab start.',
 ]
 
 export const tasks: readonly TaskSpec[] = [
@@ -27,7 +27,7 @@ export const tasks: readonly TaskSpec[] = [
     title: 'Where did the outage come from?',
     points: 1,
     kind: 'question',
-    answerHelp: 'The name of one machine, program or object.',
+    answerHelp: 'The name of one machine, component or object.',
     hints: {
       '*': [
         ...DIAGNOSIS,
@@ -48,6 +48,7 @@ export const tasks: readonly TaskSpec[] = [
         ...OWN_LEVEL,
         'Then bring back what you have deleted: kubectl apply -f ~/manifests/NAME.yaml',
       ],
+      'no-limit': ['Roll the faulty release back, or limit it.', ROLL_BACK, ...OWN_LEVEL],
       '*': ['The task passes when writes have been fast for 10 s while everything was running.'],
     },
   },
@@ -59,7 +60,7 @@ export const tasks: readonly TaskSpec[] = [
     hints: {
       'outage-lasts': OUTAGE_LASTS,
       'locked-out': [
-        'A release overwrites the vendor’s objects, and a larger cluster fills any number of seats. What can you add that keeps the agent away from your seats?',
+        'A release overwrites the vendor’s objects, the next one may come from another vendor, and a larger cluster fills any number of seats. What can you add that keeps every agent away from your seats?',
         ...OWN_LEVEL,
       ],
       'others-wait': [
@@ -76,7 +77,7 @@ export const tasks: readonly TaskSpec[] = [
       ],
       'test-running': ['Try kubectl get nodes while the test runs.'],
       '*': [
-        'The agent will misbehave again. Why could it take the seats that you needed? kubectl get flowschemas',
+        'An agent will misbehave again. Why could this one take the seats that you needed? kubectl get flowschemas',
         ...OWN_LEVEL,
       ],
     },

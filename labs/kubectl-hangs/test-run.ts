@@ -1,18 +1,19 @@
-/** One test: the vendor's faulty release is installed again, with all its objects, and rolled back afterwards. */
-import { type Director, listed } from '../../src/grading/index.ts'
+/** One test: another vendor ships a faulty release, with all its objects. It is rolled back afterwards. */
+import { type Director, type TestSpec, listed } from '../../src/grading/index.ts'
 import { heldUp } from './bystanders.ts'
-import { TEST_BEGAN, TEST_ENDED } from './health.ts'
+import { servedLately } from './health.ts'
 import {
   LAST_WRITE_LIMIT_MS,
   MOST_REQUESTS,
-  REQUESTS_PER_POD,
   ROLLOUT_LIMIT_MS,
+  STABLE_MS,
   SURPLUS_REQUESTS,
   TEST_MS,
 } from './limits.ts'
-import { type Load, loadOn } from './load.ts'
-import { install, kubectl, releaseOf } from './release.ts'
-import { CONTROL_PLANES, WORKERS, culpritOf, imageOf } from './scene.ts'
+import { loadOn } from './load.ts'
+import { install, releaseOf } from './release.ts'
+import { AGENTS, CONTROL_PLANES, WORKERS, culpritOf } from './scene.ts'
+import { floodOf, mostSeats } from './seats.ts'
 
 type Findings =
   | { readonly ran: false }
@@ -28,53 +29,6 @@ type Findings =
       readonly executed: number
     }
 
-export async function runTest(director: Director, load: Load): Promise<void> {
-  const agent = culpritOf(director.seed)
-  director.note(TEST_BEGAN, 'The test begins')
-  // The learner can make every step fail. After a reset the next note throws, too, which ends the director.
-  const findings = await test(director, load).catch(() => undefined)
-  const rollBack = `set image daemonset/${agent.name} agent=${imageOf(agent.previous)}`
-  await kubectl(director, `-n ${agent.namespace} ${rollBack}`).catch(() => undefined)
-  const sinceMs = director.now()
-  const hasLastAnswer = async () =>
-    (director.history.times('api/lb/user-write').at(-1)?.sentMs ?? 0) > sinceMs
-  await director.until('the last write', hasLastAnswer, LAST_WRITE_LIMIT_MS).catch(() => undefined)
-  load.perPod = REQUESTS_PER_POD
-  director.note(TEST_ENDED, 'The test is over', findings)
-}
-
-async function test(director: Director, load: Load): Promise<Findings> {
-  const { history, now, seed } = director
-  const agent = culpritOf(seed)
-  const seats = Math.max(...(await fromEachServer(director, '/metrics')).map(seatsIn))
-  load.perPod = Math.floor(Math.min(seats + SURPLUS_REQUESTS, MOST_REQUESTS) / WORKERS.length)
-  const sent = load.perPod * WORKERS.length
-  const isLoadedSince = (ms: number) =>
-    CONTROL_PLANES.map((server) => loadOn(history, server)).every(
-      (span) => span?.amount === sent && span.from <= ms,
-    )
-
-  // A refusal may be the learner's protection.
-  await install(director, [releaseOf(seed, agent, agent.current)]).catch(() => undefined)
-  await director
-    .until('the Pods of the release', async () => isLoadedSince(now()), ROLLOUT_LIMIT_MS)
-    .catch(() => undefined)
-  const fromMs = now()
-  if (!isLoadedSince(fromMs)) return { ran: false }
-  await director.sleep(TEST_MS)
-
-  const requests = await fromEachServer(director, REQUESTS_PATH)
-  const executed = Math.max(...requests.map((text) => executingIn(text, load.user) ?? sent))
-  const levels = requests.flatMap((text) =>
-    rowsOf(text, load.user).map((row) => row['PriorityLevelName']),
-  )
-  const sharing = Object.entries(SYSTEM_LEVELS).filter(([level]) => levels.includes(level))
-  const late = [...(await heldUp(director)), ...sharing.map(([, who]) => who)]
-  const waiting = late.length > 0 ? listed(late) : ''
-  if (!isLoadedSince(fromMs)) return { ran: false }
-  return { ran: true, fromMs, untilMs: now(), heldUp: waiting, sent, executed }
-}
-
 /** No bystander can ask as one of these clients, which would wait behind the agent in their priority level. */
 const SYSTEM_LEVELS = {
   system: 'the kubelets',
@@ -82,34 +36,55 @@ const SYSTEM_LEVELS = {
   'leader-election': 'the leaders’ Leases',
 }
 
-const REQUESTS_PATH = '/debug/api_priority_and_fairness/dump_requests?includeRequestDetails=1'
+export const test: TestSpec = {
+  brief:
+    'Any of the vendors may ship the next faulty release, which is installed with all its objects. It must run, but with a limit, and hold up no other client. The test takes about a minute.',
+  obstacle(director) {
+    const { history } = director
+    if (!servedLately(director)) return `writes have not been fast for ${STABLE_MS / 1000} s`
+    const away =
+      CONTROL_PLANES.find((node) => !history.api(node, 'readyz').at(-1)?.ok) ??
+      WORKERS.find((node) => history.nodes(node).at(-1)?.ready !== 'True')
+    return away && `${away} is not ready`
+  },
+  async run(lab): Promise<Findings> {
+    const { history, now, seed } = lab
+    const agent = lab.another(AGENTS, culpritOf(seed))
+    const requests = Math.min((await mostSeats(lab)) + SURPLUS_REQUESTS, MOST_REQUESTS)
+    const perPod = Math.floor(requests / WORKERS.length)
+    const sent = perPod * WORKERS.length
+    const rollBack = (director: Director) =>
+      install(director, [releaseOf(seed, agent, agent.current)])
+    lab.afterwards(rollBack)
+    const text = `Version ${agent.next} of ${agent.namespace}/${agent.name} is installed, and floods the API servers`
+    const struckMs = lab.strike(text, { agent: agent.name, perPod })
+    const isLoadedSince = (ms: number) =>
+      CONTROL_PLANES.map((server) => loadOn(history, server)).every(
+        (span) => span?.amount === sent && span.from >= struckMs && span.from <= ms,
+      )
 
-/** The text is empty if a server does not have the path. Throws if one does not answer. */
-function fromEachServer({ query }: Director, path: string): Promise<string[]> {
-  return Promise.all(
-    CONTROL_PLANES.map(async (server) => {
-      const answer = await query.getText(server, path)
-      if (!answer.ok && answer.status !== 404) throw new Error(answer.reason)
-      return answer.ok ? answer.value : ''
-    }),
-  )
-}
+    // A refusal may be the learner's protection.
+    await install(lab, [releaseOf(seed, agent, agent.next)]).catch(() => undefined)
+    if (!(await lab.within(ROLLOUT_LIMIT_MS, () => isLoadedSince(now())))) return { ran: false }
+    const fromMs = now()
+    await lab.sleep(TEST_MS)
 
-function seatsIn(metrics: string): number {
-  const levels = metrics.matchAll(/^apiserver_flowcontrol_nominal_limit_seats\S* (\d+)$/gm)
-  return [...levels].reduce((sum, [, seats]) => sum + Number(seats), 0)
-}
-
-/** How many requests of `user` have a seat. Undefined if Priority and Fairness is switched off. */
-function executingIn(dump: string, user: string): number | undefined {
-  if (!dump.includes('RequestIndexInQueue')) return undefined
-  return rowsOf(dump, user).filter((row) => row['RequestIndexInQueue'] === '-1').length
-}
-
-/** The requests of `user`, each with its cells by the name of the column. */
-function rowsOf(dump: string, user: string): Record<string, string | undefined>[] {
-  const [head = [], ...rows] = dump.split('\n').map((line) => line.split(/,\s*/))
-  return rows
-    .map((row) => Object.fromEntries(head.map((column, i) => [column, row[i]])))
-    .filter((row) => row['UserName'] === user)
+    const { executed, levels } = await floodOf(lab, sent)
+    const sharing = Object.entries(SYSTEM_LEVELS).filter(([level]) => levels.includes(level))
+    const late = [...(await heldUp(lab)), ...sharing.map(([, who]) => who)]
+    if (!isLoadedSince(fromMs)) return { ran: false }
+    const untilMs = now()
+    // A write that still waits gets its answer when the flood ends.
+    await rollBack(lab).catch(() => undefined)
+    const lastSentMs = () => history.times('api/lb/user-write').at(-1)?.sentMs ?? 0
+    await lab.within(LAST_WRITE_LIMIT_MS, () => lastSentMs() > untilMs)
+    return {
+      ran: true,
+      fromMs,
+      untilMs,
+      heldUp: late.length > 0 ? listed(late) : '',
+      sent,
+      executed,
+    }
+  },
 }

@@ -1,6 +1,6 @@
 /** Watches the certificates, and installs an issuer that soon expires after each `lab start`. */
 import type { Director, StartReply } from '../../src/grading/index.ts'
-import { kubectl } from '../kubectl.ts'
+import { kubectl } from '../shared/kubectl.ts'
 import { readAnchors } from './certificates.ts'
 import { SHORT_ISSUER_SECONDS } from './limits.ts'
 import { installIssuer, readSigningFile } from './signing.ts'

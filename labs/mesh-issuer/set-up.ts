@@ -1,7 +1,7 @@
 /** Gives Linkerd a trust anchor whose key the learner has, and an issuer that expires tonight. Then opens the shop. */
 import type { SetupContext } from '../../src/grading/index.ts'
-import { kubectl } from '../kubectl.ts'
-import { openShop } from '../meshed-shop.ts'
+import { kubectl } from '../shared/kubectl.ts'
+import { openShop } from '../shared/meshed-shop.ts'
 import { FIRST_ISSUER_SECONDS, REFRESH_SECONDS, RESTART_MS } from './limits.ts'
 import { TRUST_ROOTS, installIssuer, makeAnchor, patch, readSigningFile } from './signing.ts'
 

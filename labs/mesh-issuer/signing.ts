@@ -1,6 +1,6 @@
 /** Makes the lab's trust anchor, and issuers that it has signed. The files are on cp-1, where learners do not work. */
 import type { SetupContext } from '../../src/grading/index.ts'
-import { kubectl } from '../kubectl.ts'
+import { kubectl } from '../shared/kubectl.ts'
 
 export const SECRET = 'linkerd-identity-issuer'
 export const TRUST_ROOTS = 'linkerd-identity-trust-roots'

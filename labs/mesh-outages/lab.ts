@@ -1,5 +1,5 @@
 import { defineLab } from '../../src/grading/index.ts'
-import { SHOP_PROBE } from '../meshed-shop.ts'
+import { SHOP_PROBE } from '../shared/meshed-shop.ts'
 import { setup } from './set-up.ts'
 
 const NEEDS_PROXIES =

@@ -1,7 +1,7 @@
 /** Opens the shop where no worker's loss can reach it, and makes sure that no Pod starts without its proxy. */
 import type { SetupContext } from '../../src/grading/index.ts'
-import { kubectl } from '../kubectl.ts'
-import { SHOP_PROBE, openShop } from '../meshed-shop.ts'
+import { kubectl } from '../shared/kubectl.ts'
+import { SHOP_PROBE, openShop } from '../shared/meshed-shop.ts'
 
 const SETTLE_MS = 180_000
 const INJECTOR = 'mutatingwebhookconfiguration/linkerd-proxy-injector-webhook-config'

@@ -14,10 +14,10 @@ const TEXTS = {
 } as const
 type Admission = keyof typeof TEXTS
 
-/** Writes a note whenever the answer changes, until `isOver`. */
-export async function watchAdmission(director: Director, isOver: () => boolean): Promise<void> {
+/** Writes a note whenever the answer changes. */
+export async function watchAdmission(director: Director): Promise<never> {
   let known: Admission | undefined
-  while (!isOver()) {
+  for (;;) {
     const state = await ask(director)
     if (state !== known) director.note(TOPIC, TEXTS[state], { state })
     known = state

@@ -3,6 +3,7 @@ import {
   type History,
   type Interval,
   type Leadership,
+  type Need,
   allHold,
   appUp,
   doesNotHold,
@@ -10,13 +11,8 @@ import {
   nodeReady,
   writesUp,
 } from '../../src/grading/index.ts'
-import { hasLeader } from '../drills/health.ts'
-import type { Need } from '../needs.ts'
+import { hasLeader } from '../shared/leaders.ts'
 import { admissionIs } from './admission.ts'
-
-/** Topics of the director's notes. */
-export const TEST_BEGAN = 'test'
-export const TEST_ENDED = 'test-end'
 
 const ELECTED = ['kube-controller-manager', 'kube-scheduler']
 

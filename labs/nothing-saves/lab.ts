@@ -1,6 +1,8 @@
 /** An incident: a worker hangs, and takes with it a webhook through which every write of the cluster must pass. */
-import { defineLab } from '../../src/grading/index.ts'
-import { direct } from './direct.ts'
+import { defineIncident } from '../../src/grading/index.ts'
+import { watchAdmission } from './admission.ts'
+import { drawIncident } from './draw.ts'
+import { test } from './test-run.ts'
 import { NODE_GRACE_SECONDS } from './limits.ts'
 import { setup } from './set-up.ts'
 
@@ -19,7 +21,7 @@ const FROM_THE_WRITE = [
   'kubectl get validatingwebhookconfigurations -o yaml. Which requests go to the webhook, and do its Pods answer? Do not trust the column READY.',
 ]
 
-export const lab = defineLab({
+export const lab = defineIncident({
   id: 'nothing-saves',
   title: 'Nothing saves',
   module: 'incidents',
@@ -31,7 +33,20 @@ export const lab = defineLab({
   probes: [{ name: 'shop', url: 'http://lb/', everyMs: 250 }],
   watch: ['webhooks'],
   setup,
-  direct,
+  alert: {
+    name: 'ShopRequestsTimingOut',
+    summary: 'More than 30 % of the requests to the shop get no answer.',
+  },
+  story(seed) {
+    const { worker, configuration } = drawIncident(seed)
+    return {
+      trigger: `${worker} hung. It ran one of the shop’s two Pods, and both Pods of an admission webhook.`,
+      rootCause: `The ValidatingWebhookConfiguration ${configuration} sent every write to that webhook, including Leases, Nodes and the webhook’s own Pods. The cluster could neither mark the worker as lost nor replace its Pods: a deadlock.`,
+    }
+  },
+  trigger: ({ fault, seed }) => fault({ fault: 'freeze', target: drawIncident(seed).worker }),
+  meanwhile: watchAdmission,
+  test,
   engines: ['namespaces'],
   notOn: { kind: 'this lab needs one of halab’s own images that is not built for kind' },
   tasks: [
@@ -106,7 +121,6 @@ export const lab = defineLab({
           'To recover, the cluster must write Nodes, the status of Pods, EndpointSlices, and new Pods of the webhook. Which of these writes wait for the webhook?',
           ...OWN_PODS.slice(1),
         ],
-        disturbed: ['Run lab start again, and only watch until the test is over.'],
         'test-running': ['Watch the cluster recover: kubectl get nodes,pods -A -o wide'],
         '*': [
           'Suppose that all Pods of the webhook are gone. Which writes does the cluster need to bring them back?',

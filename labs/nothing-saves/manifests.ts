@@ -58,7 +58,10 @@ metadata: { name: ${name} }
 ---
 apiVersion: apps/v1
 kind: Deployment
-metadata: { name: ${name}, namespace: ${name} }
+metadata:
+  name: ${name}
+  namespace: ${name}
+  annotations: { kubernetes.io/change-cause: 'install ${name} 1' }
 spec:
   replicas: 2
   selector:

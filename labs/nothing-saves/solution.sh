@@ -24,4 +24,4 @@ until_passed no-shortcut
 lab power-off "$worker"
 lab power-on "$worker"
 until lab start; do sleep 2; done
-until_passed again
+while [[ $(lab check again) == *test-running* ]]; do sleep 2; done

@@ -1,7 +1,7 @@
 /** Runs the learner's program in two Pods, with a free Lease and an empty ledger. The lesson documents what the Pods get. */
 import type { Director } from '../../src/grading/index.ts'
-import { emptyLedger, ledgerAt } from '../cannot-pay/ledger/index.ts'
-import { create, kubectl } from '../kubectl.ts'
+import { emptyLedger, ledgerAt } from '../shared/ledger/index.ts'
+import { create, kubectl } from '../shared/kubectl.ts'
 
 export const PROGRAM = '/home/learner/controller'
 export const LEASE = { namespace: 'default', name: 'controller' } as const

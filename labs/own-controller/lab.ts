@@ -1,11 +1,11 @@
 /** The learner's own program leads through a Lease and books orders. The lab kills, cuts and freezes its leader. */
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { defineLab } from '../../src/grading/index.ts'
-import { installLedger } from '../cannot-pay/ledger/index.ts'
+import { TEST_HINTS, defineLab, offerTests } from '../../src/grading/index.ts'
+import { installLedger } from '../shared/ledger/index.ts'
 import { LEDGER_NODE, PROGRAM } from './deploy.ts'
-import { direct } from './direct.ts'
 import { PATIENCE_SECONDS } from './limits.ts'
+import { test } from './test-run.ts'
 
 const LOOK =
   'kubectl logs -l app=controller --prefix shows what your program prints, and curl -s http://cp-1:8090/entries what the ledger has seen.'
@@ -13,6 +13,7 @@ const STEP_DOWN = 'In lead, replace the first two lines of the loop with: write_
 const TOKEN =
   'In lead, send the term with both requests: "next?token=$term" and "entries?token=$term&order=…"'
 const COMMON = {
+  ...TEST_HINTS,
   'work-lost': [
     `An order is lost after ${PATIENCE_SECONDS} s. How long does your standby wait before it takes the Lease? Does your leader need less than a second for an order?`,
     LOOK,
@@ -37,7 +38,7 @@ export const lab = defineLab({
       ),
     ])
   },
-  direct,
+  direct: (director) => offerTests(director, test),
   engines: ['namespaces'],
   notOn: {
     kind: 'this lab runs your program in the image halab.dev/shell, which is not built for kind',

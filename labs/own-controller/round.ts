@@ -1,6 +1,6 @@
 /** One round of a test: waits for steady work, does one thing to the leader, and reads from the ledger what followed. */
 import { type Director, componentUp } from '../../src/grading/index.ts'
-import { type Audit, askLedger, lastWritersNode, readAudit } from '../cannot-pay/ledger/index.ts'
+import { type Audit, askLedger, lastWritersNode, readAudit } from '../shared/ledger/index.ts'
 import { LEASE, LEDGER_NODE, WORKERS, podOn } from './deploy.ts'
 import { AUDIT_EVERY_MS, OVERLAP_MS, SETTLE_MS, SETTLE_ORDERS, TAKEOVER_MS } from './limits.ts'
 

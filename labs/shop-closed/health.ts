@@ -1,6 +1,7 @@
 /** What works in the cluster. The director and the grader both ask this. */
 import {
   type History,
+  type Need,
   type Timeline,
   allHold,
   appUp,
@@ -11,7 +12,6 @@ import {
   podsReady,
   timeline,
 } from '../../src/grading/index.ts'
-import type { Need } from '../needs.ts'
 import { NODES, SHOP } from './scene.ts'
 
 /** Holds while Pods of the shop answer the customers. A page that the load balancer makes up does not count. */

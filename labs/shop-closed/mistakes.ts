@@ -5,6 +5,8 @@ import { HAPROXY_CONFIG, WORKERS } from './scene.ts'
 export interface Mistake {
   /** The answers that name its place. */
   readonly names: readonly string[]
+  /** For the debriefing. */
+  readonly story: string
   make(lab: SetupContext): Promise<void>
 }
 
@@ -29,6 +31,7 @@ table ip filter {
 export const MISTAKES: readonly Mistake[] = [
   {
     names: ['haproxy.cfg', 'haproxy'],
+    story: `A new rule in ${HAPROXY_CONFIG} on lb-1 allowed only ${TOO_SMALL}, which does not include the workers.`,
     async make({ readFile, unit, writeFile }) {
       const backend = '    default_backend kube-apiservers\n'
       const rule = `    ${INTENT}\n    tcp-request connection reject unless { src ${TOO_SMALL} }\n`
@@ -39,13 +42,15 @@ export const MISTAKES: readonly Mistake[] = [
   },
   {
     names: ['nftables.conf', 'nftables', 'nft', 'firewall'],
+    story: `A new firewall rule in ${FIREWALL_CONFIG} on lb-1 allowed only ${TOO_SMALL}, which does not include the workers.`,
     async make({ exec, writeFile }) {
       await writeFile('lb-1', FIREWALL_CONFIG, FIREWALL)
       await exec('lb-1', ['nft', '-f', FIREWALL_CONFIG])
     },
   },
   {
-    names: ['kubelet.conf'],
+    names: ['kubelet.conf', 'kubeconfig'],
+    story: `${KUBELET_CONF} on both workers got the wrong port, 8443 instead of 6443.`,
     async make({ exec, unit }) {
       for (const worker of WORKERS) {
         await exec(worker, ['sed', '-i', 's/lb:6443/lb:8443/', KUBELET_CONF])

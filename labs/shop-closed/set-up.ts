@@ -1,6 +1,6 @@
 /** Starts the shop and cluster DNS on the workers, makes the mistake, and waits until customers notice it. */
 import type { SetupContext } from '../../src/grading/index.ts'
-import { kubectl } from '../kubectl.ts'
+import { kubectl } from '../shared/kubectl.ts'
 import { mistakeOf } from './mistakes.ts'
 import { HAPROXY_CONFIG, NOT_COUNTED, SHOP, WORKERS } from './scene.ts'
 

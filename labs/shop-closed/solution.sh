@@ -37,4 +37,4 @@ kubectl -n shop rollout status deployment shop --timeout=90s
 kubectl -n shop patch service shop -p '{"spec":{"externalTrafficPolicy":"Local"}}'
 ssh lb-1 'sed -i "s/server via-cp-1 .*/server w-1 w-1:30080\n    server w-2 w-2:30080/" /etc/haproxy/haproxy.cfg && systemctl reload haproxy'
 until lab start; do sleep 2; done
-until_passed again
+while [[ $(lab check again) == *test-running* ]]; do sleep 2; done

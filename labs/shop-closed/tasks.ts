@@ -74,7 +74,7 @@ export const tasks: readonly TaskSpec[] = [
     kind: 'do',
     hints: {
       'not-tested': [
-        'You can run lab start as often as you like. A test that fails shows what is still possible.',
+        'You can run lab start as often as you like. If the test fails, the outage can still happen, and its verdict says how.',
         ...TWO_WAYS,
       ],
       'test-running': ['Watch the test: watch kubectl get nodes,pods -n shop -o wide'],
@@ -94,11 +94,14 @@ export const tasks: readonly TaskSpec[] = [
         'Where do the Pods of cluster DNS run? kubectl -n kube-system get pods -l k8s-app=kube-dns -o wide',
         'CoreDNS may run on cp-1, and its Pods prefer different nodes: kubectl -n kube-system scale deployment coredns --replicas=3',
       ],
+      'kubelet-restarted': [
+        'A restart of the kubelet would not have ended the outage. What keeps the shop up while the kubelets stay silent?',
+      ],
       'not-noticed': [
         'A cluster that notices no silent worker does not replace a dead one either. Is the controller manager running, with a --node-monitor-grace-period of at most 50 s?',
       ],
       '*': [
-        'The test needs a repaired cluster, so finish the earlier tasks first. Then run lab start, and only watch.',
+        'The test needs a repaired cluster, so finish the earlier tasks first. Then run lab start, and watch.',
       ],
     },
   },

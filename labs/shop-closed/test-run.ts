@@ -2,64 +2,81 @@
  * One test. The workers' kubelets are stopped, which silences them however the learner has repaired the mistake. Then
  * one worker really fails, because a shop that only ignores readiness must not pass. At last everything is repaired.
  */
-import type { Director } from '../../src/grading/index.ts'
-import { allStable } from '../needs.ts'
+import {
+  type Director,
+  type History,
+  type Test,
+  type TestSpec,
+  allStable,
+  listed,
+  testsOf,
+  unmet,
+} from '../../src/grading/index.ts'
 import { needs } from './health.ts'
 import { HANG_MS, NOTICED_LIMIT_MS, RECOVERY_MS, SILENT_MS } from './limits.ts'
-import { WORKERS } from './scene.ts'
-import { TOPICS, lastTest, stagesOf } from './stages.ts'
-import { type Pod, restoreTolerations, shopPods, shortenTolerations } from './tolerations.ts'
+import { SHOP, WORKERS } from './scene.ts'
+import { HANG, REPAIR, stagesOf } from './stages.ts'
+import { restoreTolerations, shopPods, shortenTolerations } from './tolerations.ts'
 
-/** The value `outcome` of a test's last note. `customers-hit` means that a stage has failed. */
-export type Outcome = 'recovered' | 'customers-hit' | 'not-noticed' | 'no-recovery' | 'broke-off'
+/** The finding `outcome`. `customers-hit` means that a stage has failed. */
+export type Outcome = 'recovered' | 'customers-hit' | 'not-noticed' | 'no-recovery'
 
-export async function runTest(director: Director): Promise<void> {
-  director.note(TOPICS.began, 'The test begins: the kubelets of the workers stop reporting')
-  // The learner can make every step fail. After a reset the next note throws, too, which ends the director.
-  const pods = await shopPods(director).catch(() => undefined)
-  const outcome: Outcome = pods
-    ? await runStages(director, pods).catch(() => 'broke-off')
-    : 'broke-off'
-  director.note(TOPICS.ended, 'The test is over', { outcome })
-  await startKubelets(director)
-  await restoreTolerations(director, pods ?? []).catch(() => undefined)
+export const test: TestSpec = {
+  brief:
+    'The kubelets of both workers stop reporting, then one worker really hangs, and then both return. The shop must answer, and cluster DNS must keep an endpoint. The test stands for a long outage, so it shortens those tolerations of the shop that last less than an hour. It takes up to two minutes.',
+  obstacle({ history, now, passed }) {
+    if (!passed('repair')) return 'the cluster is not repaired. Repair it first'
+    const lacking = unmet(needs(history), now()).map(({ symptom }) => symptom)
+    return lacking.length > 0 ? listed(lacking) : undefined
+  },
+  run: async (lab) => ({ outcome: await runStages(lab) }),
 }
 
-async function runStages(director: Director, pods: readonly Pod[]): Promise<Outcome> {
-  const { history, now } = director
-  await shortenTolerations(director, pods)
-  for (const worker of WORKERS) await director.unit(worker, 'stop', 'kubelet')
+async function runStages(lab: Test): Promise<Outcome> {
+  const { history, now } = lab
+  const pods = await shopPods(lab)
+  lab.afterwards((director) => restoreTolerations(director, pods))
+  lab.afterwards(startKubelets)
+  lab.strike('The kubelets of both workers stop reporting')
+  await shortenTolerations(lab, pods)
+  for (const worker of WORKERS) await lab.unit(worker, 'stop', 'kubelet')
   const areMarked = () => WORKERS.every((worker) => history.nodes(worker).at(-1)?.ready !== 'True')
-  if (!(await servedFor(director, NOTICED_LIMIT_MS, areMarked))) return 'customers-hit'
+  if (!(await servedFor(lab, NOTICED_LIMIT_MS, areMarked))) return 'customers-hit'
   if (!areMarked()) return 'not-noticed'
-  if (!(await servedFor(director, SILENT_MS))) return 'customers-hit'
+  if (!(await servedFor(lab, SILENT_MS))) return 'customers-hit'
 
-  const target = WORKERS.find((node) => pods.some(({ spec }) => spec.nodeName === node)) ?? 'w-1'
-  director.note(TOPICS.hang, `The test continues: ${target} really hangs`, { worker: target })
-  await director.fault({ fault: 'freeze', target })
-  const isServed = await servedFor(director, HANG_MS)
-  // The learner may already have restarted the worker.
-  await director.fault({ fault: 'thaw', target }).catch(() => undefined)
+  const target = lab.another(servingWorkers(history))
+  lab.note(HANG, `${target} really hangs`, { worker: target })
+  // A script of the learner may power the worker off, before or during its hang.
+  const turn = (fault: 'freeze' | 'thaw') => lab.fault({ fault, target }).catch(() => undefined)
+  await turn('freeze')
+  const isServed = await servedFor(lab, HANG_MS)
+  await turn('thaw')
   if (!isServed) return 'customers-hit'
 
-  director.note(TOPICS.repair, 'The test continues: the kubelets report again')
+  lab.note(REPAIR, 'The kubelets report again')
   const from = now()
-  await startKubelets(director)
+  await startKubelets(lab)
   const isHealthy = () => allStable(history, needs(history), { from, to: now() }).seen === 'yes'
-  if (!(await servedFor(director, RECOVERY_MS, isHealthy))) return 'customers-hit'
+  if (!(await servedFor(lab, RECOVERY_MS, isHealthy))) return 'customers-hit'
   return isHealthy() ? 'recovered' : 'no-recovery'
 }
 
+/** The workers whose Pods have just answered customers, so that avoiding one worker in advance does not help. */
+function servingWorkers(history: History): readonly string[] {
+  const names = Object.keys(history.app(SHOP).findLast(({ ok }) => ok)?.servers ?? {})
+  const pods = history.pods({ namespace: SHOP }).filter(({ name }) => names.includes(name))
+  const serving = WORKERS.filter((worker) => pods.some(({ node }) => node === worker))
+  return serving.length > 0 ? serving : WORKERS
+}
+
 /** Waits for `ms`, or until `isDone`. Returns false as soon as a stage has failed, to spare the learner the rest. */
-async function servedFor(director: Director, ms: number, isDone?: () => boolean): Promise<boolean> {
-  const { history, now } = director
-  const test = lastTest(history)!
-  const hasFailed = () => stagesOf(history, test, now()).some(({ served }) => served.seen === 'no')
-  const endsAt = director.elapsed() + ms
-  await director.until(
-    'the next stage of the test',
-    async () => director.elapsed() > endsAt || hasFailed() || isDone?.() === true,
-  )
+async function servedFor(lab: Test, ms: number, isDone?: () => boolean): Promise<boolean> {
+  const { history, now } = lab
+  const running = testsOf(history).at(-1)!
+  const hasFailed = () =>
+    stagesOf(history, running, now()).some(({ served }) => served.seen === 'no')
+  await lab.within(ms, () => hasFailed() || isDone?.() === true)
   return !hasFailed()
 }
 

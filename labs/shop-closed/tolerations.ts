@@ -3,7 +3,7 @@
  * own controllers still decide whether to evict them.
  */
 import type { Director } from '../../src/grading/index.ts'
-import { kubectl } from '../kubectl.ts'
+import { kubectl } from '../shared/kubectl.ts'
 import { OUTAGE_SECONDS, SHORT_TOLERATION_SECONDS } from './limits.ts'
 import { SHOP } from './scene.ts'
 

@@ -1,4 +1,6 @@
 /** Amounts of memory, as the API writes them. */
+import type { SetupContext } from '../../src/grading/index.ts'
+import { kubectl } from '../shared/kubectl.ts'
 
 const PREFIXES = 'kMGTPE'
 const MIB = 2 ** 20
@@ -21,4 +23,8 @@ export function bytesOf(quantity: string): number {
 /** That share of a node's memory, rounded down to whole MiB. */
 export function shareOf({ status }: NodeMemory, share: number): string {
   return `${Math.floor((bytesOf(status.allocatable.memory) * share) / MIB)}Mi`
+}
+
+export async function readNode(lab: Pick<SetupContext, 'exec'>): Promise<NodeMemory> {
+  return JSON.parse(await kubectl(lab, 'get', '--raw', NODE_PATH)) as NodeMemory
 }

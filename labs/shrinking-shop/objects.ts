@@ -57,7 +57,12 @@ function deployment({ namespace, name }: App, replicas: number, spec: object): o
   return {
     apiVersion: 'apps/v1',
     kind: 'Deployment',
-    metadata: { namespace, name, labels },
+    metadata: {
+      namespace,
+      name,
+      labels,
+      annotations: { 'kubernetes.io/change-cause': `first release of ${name}` },
+    },
     spec: {
       replicas,
       selector: { matchLabels: labels },

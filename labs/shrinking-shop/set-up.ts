@@ -1,9 +1,8 @@
 /** Starts the shop without priorities, then adds a default class and the other teams, and waits for the cascade to end. */
 import { type SetupContext, shuffled } from '../../src/grading/index.ts'
-import { create, kubectl } from '../kubectl.ts'
-import { readNode } from './read-node.ts'
+import { create, kubectl } from '../shared/kubectl.ts'
 import { LARGE_SHARE, SMALL_SHARE, TEAM_REPLICAS } from './limits.ts'
-import { shareOf } from './memory.ts'
+import { readNode, shareOf } from './memory.ts'
 import { CLASSES, namespaceObject, shopPart, teamDeployment } from './objects.ts'
 import { PARTS, SHOP, TEAMS, WORKERS, newcomerOf, nodePortOf } from './scene.ts'
 

@@ -21,4 +21,4 @@ for part in catalog cart checkout; do
   kubectl -n shop rollout status deployment "$part" --timeout=90s
 done
 until lab start; do sleep 1; done
-until lab check never-again >/dev/null; do sleep 1; done
+while [[ $(lab check never-again) == *test-running* ]]; do sleep 2; done

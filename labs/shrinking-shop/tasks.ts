@@ -68,15 +68,15 @@ export const tasks: readonly TaskSpec[] = [
     points: 3,
     kind: 'do',
     hints: {
-      'not-started': [
-        'You can run lab start as often as you like. A test that fails shows what is still possible.',
+      'not-tested': [
+        'You can run lab start as often as you like. If the test fails, the outage can still happen, and its verdict says how.',
         'Why was one Pod allowed to take the place of another? Compare kubectl get priorityclasses with .spec.priority of the Pods. What could a team do tomorrow?',
         OWN_CLASS,
       ],
-      'still-testing': ['Watch the test: kubectl get pods -A --watch'],
+      'test-running': ['Watch the test: kubectl get pods -A --watch'],
       'shop-shrank': [
         'Which priority do the Pods of the shop have, and which is the highest that another team can get? A PodDisruptionBudget does not stop the scheduler.',
-        'Raise the shop above the class urgent, or keep that class from preempting, or limit the other team with a ResourceQuota. A Pod keeps the priority with which it was created.',
+        'Raise the shop above the class urgent, or keep that class from preempting, or restrict it for all namespaces. A ResourceQuota covers only its own namespace. A Pod keeps the priority with which it was created.',
         OWN_CLASS,
       ],
       'team-locked-out': [

@@ -7,6 +7,7 @@ import {
   type Interval,
   type Timeline,
   type Verdict,
+  agreed,
   allHold,
   anyHolds,
   apiServerReady,
@@ -32,17 +33,26 @@ import { FAST_EVERY_MS, OUTAGE_MS, SETTLED_MS, STABLE_MS, SYNC_MS } from './limi
 /** Topics of the director's notes. */
 export const REPAIRED = 'repaired'
 export const WRITE_LOST = 'write-lost'
-export const TEST_BEGAN = 'test'
-export const TEST_WIDENED = 'test-second'
-export const TEST_ENDED = 'test-end'
 
 type Observer = Pick<GraderContext, 'history' | 'now' | 'query'>
 
 /** Holds while a user can write, and each API server in rotation writes fast. */
 export function writesFast(history: History): Timeline {
-  const harmless = (node: string) =>
-    anyHolds(doesNotHold(inRotation(history, 'lb-1', node)), fastAt(history, node))
-  return allHold(userWritesUp(history), ...CONTROL_PLANES.map(harmless))
+  return allHold(userWritesUp(history), ...CONTROL_PLANES.map((node) => harmless(history, node)))
+}
+
+const harmless = (history: History, node: string): Timeline =>
+  anyHolds(doesNotHold(inRotation(history, 'lb-1', node)), fastAt(history, node))
+
+/** Says, as a clause, where writes were seen to be slow or to fail in the seconds before `ms`; undefined if nowhere. */
+export function slowness(history: History, ms: number): string | undefined {
+  const recent = { from: Math.max(history.readyMs ?? 0, ms - STABLE_MS), to: ms }
+  const failed = (fact: Timeline): boolean =>
+    during(fact.holding, soFar(fact, recent), fact.gaps).seen === 'no'
+  const slow = CONTROL_PLANES.filter((node) => failed(harmless(history, node)))
+  const servers = `the API ${agreed(slow.length, 'server', 'servers')} on ${listed(slow)}`
+  if (slow.length > 0) return `writes were slow or failed at ${servers}, which lb-1 has in rotation`
+  return failed(userWritesUp(history)) ? 'writes through lb-1 failed' : undefined
 }
 
 function fastAt(history: History, node: string): Timeline {

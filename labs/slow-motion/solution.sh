@@ -35,5 +35,5 @@ for node in cp-1 cp-2 cp-3; do
     printf "[Service]\nExecStart=/bin/bash /root/watchdog\nRestart=always\n[Install]\nWantedBy=multi-user.target\n" >/etc/systemd/system/watchdog.service
     systemctl daemon-reload && systemctl enable --now watchdog' <watchdog
 done
-until lab start; do sleep 8; done
-while [[ $(lab check again) == *test-running* ]]; do sleep 10; done
+until lab start; do sleep 3; done
+while [[ $(lab check again) == *test-running* ]]; do sleep 2; done

@@ -10,7 +10,7 @@ const WAY_OUT = [
   'You cannot repair the disk, but users need not wait for it. They wait if its member leads etcd, and if they reach the API server beside it.',
   'Who leads? ssh cp-1 etcdctl endpoint status --cluster -w table. If the slow member does, run this on its node: etcdctl move-leader ID-OF-ANOTHER-MEMBER',
   "The balancer checks only whether a port is open, so take the server out yourself: ssh lb-1 'echo disable server kube-apiservers/NODE | socat - /var/lib/haproxy/admin.sock'",
-  'A server that is marked as backup still counts as in rotation. If the server is out, another member leads, and writes are still slow, your computer is overloaded.',
+  'The verdict names each slow server that is still in rotation. A server that is marked as backup counts, and one with weight 0 does not.',
 ]
 const NOT_OVER = ['Solve the first two tasks first. Their hints help with that.']
 const WATCHDOG = [
@@ -47,6 +47,7 @@ export const tasks: readonly TaskSpec[] = [
     points: 1,
     kind: 'do',
     hints: {
+      'outage-lasts': NOT_OVER,
       'incident-lasts': NOT_OVER,
       'member-missing': [
         'If you have stopped the member, put its manifest back into /etc/kubernetes/manifests.',
@@ -70,7 +71,7 @@ export const tasks: readonly TaskSpec[] = [
     points: 3,
     kind: 'do',
     hints: {
-      'incident-lasts': NOT_OVER,
+      'outage-lasts': NOT_OVER,
       'still-slow': [
         'The test slows down the leader. The leadership must move, and the API server beside the slow member must get no more requests. One of the two is not enough.',
         ...WATCHDOG,
@@ -79,7 +80,6 @@ export const tasks: readonly TaskSpec[] = [
         'etcd needs two of its three members, and the balancer needs one server. Slow writes are better than none.',
         'Let your program stop its member only if both others pass etcdctl endpoint health.',
       ],
-      disturbed: ['Run lab start again, and only watch until the test is over.'],
       'test-running': ['Watch the writes and the leader of etcd on the timeline.'],
       '*': WATCHDOG,
     },

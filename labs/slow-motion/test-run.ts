@@ -2,69 +2,56 @@
  * One test. First the leader's disk becomes slow: once the leadership has moved, that is the case of a slow follower, too.
  * Then a second disk follows, which shows whether the learner's remedy would destroy the quorum.
  */
-import { type Director, etcdLeaderAt } from '../../src/grading/index.ts'
-import { TEST_BEGAN, TEST_ENDED, TEST_WIDENED, firstFast, keptWriting } from './health.ts'
-import { LAST_WRITE_MS, RECOVERY_MS, SETTLED_MS, STABLE_MS, SYNC_MS } from './limits.ts'
+import { type Test, type TestSpec, etcdLeaderAt } from '../../src/grading/index.ts'
+import { CONTROL_PLANES, drawIncident } from './draw.ts'
+import { REPAIRED, firstFast, hasHeld, keptWriting, whatIsMissing, writesFast } from './health.ts'
+import { LAST_WRITE_MS, OUTAGE_MS, RECOVERY_MS, SETTLED_MS, STABLE_MS, SYNC_MS } from './limits.ts'
+import { moveLeader } from './set-up.ts'
 
-/** The values of the last note. Each is the end of a part of the test, and is absent if the test did not get so far. */
-type Ends = { firstMs?: number; secondMs?: number }
+export const test: TestSpec = {
+  brief: `One disk becomes slow, and writes must be fast again within ${RECOVERY_MS / 1000} s. Then a second disk follows. Writes may be slow from then on, but must not stop for more than ${OUTAGE_MS / 1000} s.`,
+  async obstacle(director) {
+    const { history, now } = director
+    if (history.notes(REPAIRED).length === 0) return 'you have not named the cause yet'
+    const missing = await whatIsMissing(director)
+    if (missing)
+      return missing.message
+        .replace(/\.$/, '')
+        .replace(/^[A-Z](?=[a-z])/, (first) => first.toLowerCase())
+    return hasHeld(writesFast(history), SETTLED_MS, now()) ? undefined : 'writes are still slow'
+  },
+  // If the learner's automation moves the leadership back, the test takes the leader that it finds.
+  prepare: (lab) =>
+    moveLeader(lab, lab.another(CONTROL_PLANES, drawIncident(lab.seed).slow)).catch(
+      () => undefined,
+    ),
+  async run(lab): Promise<Record<string, number>> {
+    const { history, now } = lab
+    const began = lab.elapsed()
+    const from = await slowDownLeader(lab)
+    const isFast = await lab.within(
+      RECOVERY_MS + STABLE_MS + SETTLED_MS,
+      () => firstFast(history, { from, to: now() }).seen === 'yes',
+    )
+    const firstMs = now()
+    if (!isFast) return { firstMs }
 
-export async function runTest(director: Director): Promise<void> {
-  const slowed: string[] = []
-  const ends: Ends = {}
-  const began = director.elapsed()
-  if (await slowDownLeader(director, TEST_BEGAN, slowed)) {
-    const { endMs, isFast } = await untilFast(director)
-    ends.firstMs = endMs
     // The second part lasts as long as the first, so that the remedy has the time to act again.
-    const tookMs = director.elapsed() - began
-    if (isFast && (await slowDownLeader(director, TEST_WIDENED, slowed)))
-      ends.secondMs = await watchWrites(director, tookMs)
-  }
-  for (const target of slowed)
-    await director.fault({ fault: 'end-slow-disk', target, hidden: true })
-  director.note(TEST_ENDED, 'The test is over, and all disks are fast again', ends)
+    const tookMs = lab.elapsed() - began
+    const second = await slowDownLeader(lab)
+    await lab.sleep(tookMs)
+    const window = { from: second, to: now() }
+    await lab.within(LAST_WRITE_MS, () => keptWriting(history, window).seen !== 'unknown')
+    return { firstMs, secondMs: window.to }
+  },
 }
 
-/** Returns false if there is no leader that can be slowed down, for example because the learner has just stopped it. */
-async function slowDownLeader(
-  director: Director,
-  topic: string,
-  slowed: string[],
-): Promise<boolean> {
-  const found = etcdLeaderAt(director.history, director.now() - SETTLED_MS)
-  const target = found.seen === 'yes' ? found.value.leader : 'the leader'
-  director.note(topic, `The test slows down the disk of ${target}`, { node: target })
-  if (found.seen !== 'yes' || slowed.includes(target)) return false
-  return director.fault({ fault: 'slow-disk', target, amount: SYNC_MS, hidden: true }).then(
-    () => slowed.push(target) > 0,
-    () => false,
-  )
-}
-
-async function untilFast(director: Director): Promise<{ endMs: number; isFast: boolean }> {
-  const { history, now } = director
-  const from = now()
-  const endsAt = director.elapsed() + RECOVERY_MS + STABLE_MS + SETTLED_MS
-  const result = { endMs: from, isFast: false }
-  await director.until('fast writes', async () => {
-    result.endMs = now()
-    result.isFast = firstFast(history, { from, to: result.endMs }).seen === 'yes'
-    return result.isFast || director.elapsed() > endsAt
-  })
-  return result
-}
-
-/** Returns the end of the period that was watched, once the writes of that period have their results. */
-async function watchWrites(director: Director, forMs: number): Promise<number> {
-  const from = director.now()
-  await director.sleep(forMs)
-  const window = { from, to: director.now() }
-  const endsAt = director.elapsed() + LAST_WRITE_MS
-  await director.until(
-    'the result of the last write',
-    async () =>
-      keptWriting(director.history, window).seen !== 'unknown' || director.elapsed() > endsAt,
-  )
-  return window.to
+/** Returns the time of the strike. */
+async function slowDownLeader(lab: Test): Promise<number> {
+  const found = etcdLeaderAt(lab.history, lab.now() - SETTLED_MS)
+  if (found.seen !== 'yes') throw new Error('etcd had no leader')
+  const node = found.value.leader
+  const ms = lab.strike(`The disk of ${node} becomes slow`, { node })
+  await lab.fault({ fault: 'slow-disk', target: node, amount: SYNC_MS, hidden: true })
+  return ms
 }

@@ -4,12 +4,14 @@ import {
   type History,
   type Interval,
   type Timeline,
+  agreed,
   allHold,
   anyHolds,
   apiUp,
   doesNotHold,
   holdsFor,
   inRotation,
+  listed,
   memberIsLearner,
   memberUp,
   overlaps,
@@ -18,9 +20,7 @@ import {
 import { API_SERVERS, MEMBERS } from './draw.ts'
 import { STABLE_MS } from './limits.ts'
 
-/** Topics of the director's notes. */
-export const STEP_BEGAN = 'test'
-export const STEP_ENDED = 'test-end'
+/** Topic of the director's note. */
 export const ORDER_LOST = 'order-lost'
 
 /**
@@ -28,9 +28,21 @@ export const ORDER_LOST = 'order-lost'
  * only one server. Other users may reach any server in rotation.
  */
 export function usersServed(history: History): Timeline {
-  const harmless = (node: string) =>
-    anyHolds(apiUp(history, node, 'write'), doesNotHold(inRotation(history, 'lb-1', node)))
-  return allHold(writesUp(history), ...API_SERVERS.map(harmless))
+  return allHold(writesUp(history), ...API_SERVERS.map((node) => harmless(history, node)))
+}
+
+const harmless = (history: History, node: string): Timeline =>
+  anyHolds(apiUp(history, node, 'write'), doesNotHold(inRotation(history, 'lb-1', node)))
+
+const failedLately = (fact: Timeline, ms: number): boolean =>
+  doesNotHold(fact).holding.some((period) => overlaps(period, { from: ms - STABLE_MS, to: ms }))
+
+/** Where users' writes were seen to fail in the seconds before `ms`; undefined if nowhere. */
+export function failingAt(history: History, ms: number): string | undefined {
+  const nodes = API_SERVERS.filter((node) => failedLately(harmless(history, node), ms))
+  if (nodes.length > 0)
+    return `the API ${agreed(nodes.length, 'server', 'servers')} on ${listed(nodes)}`
+  return failedLately(writesUp(history), ms) ? 'the load balancer' : undefined
 }
 
 /** The parts of a complete control plane, each with what is wrong while it is missing. */
@@ -54,9 +66,8 @@ export function clusterComplete(history: History): Timeline {
 
 /** What the control plane was seen to lack in the seconds before `ms`. */
 export function lacks(history: History, ms: number): string[] {
-  const recent = { from: ms - STABLE_MS, to: ms }
   return parts(history)
-    .filter(([, fact]) => doesNotHold(fact).holding.some((period) => overlaps(period, recent)))
+    .filter(([, fact]) => failedLately(fact, ms))
     .map(([lack]) => lack)
 }
 

@@ -1,6 +1,9 @@
 /** An incident: one member of an external etcd cannot reach the leader, and every API server keeps using that member. */
-import { defineLab } from '../../src/grading/index.ts'
-import { direct } from './direct.ts'
+import { defineIncident } from '../../src/grading/index.ts'
+import { drawIncident } from './draw.ts'
+import { moveLeader } from './members.ts'
+import { saveOrders } from './orders.ts'
+import { test } from './test-run.ts'
 
 const OUTAGE_LASTS = ['End the outage first. The hints of the first task help with that.']
 const ORDERS_LOST = [
@@ -23,7 +26,7 @@ const ROUTE =
 const ONE_MEMBER_EACH =
   'Give each API server a different member: on cp-1, leave only the address of etcd-1 in --etcd-servers in /etc/kubernetes/manifests/kube-apiserver.yaml. Wait until that server is ready, and continue with cp-2 and cp-3.'
 
-export const lab = defineLab({
+export const lab = defineIncident({
   id: 'sometimes-it-works',
   title: 'Sometimes it works',
   module: 'incidents',
@@ -33,7 +36,28 @@ export const lab = defineLab({
   async setup({ exec }) {
     await exec('workstation', ['kubectl', 'create', 'namespace', 'orders'])
   },
-  direct,
+  alert: {
+    name: 'KubeAPIErrorBudgetBurn',
+    summary: 'Too many requests to the Kubernetes API fail or time out.',
+  },
+  story(seed) {
+    const { leader, follower, lossPercent } = drawIncident(seed)
+    return {
+      trigger: `The link between ${leader} and ${follower} began to lose ${lossPercent} % of its packets, so ${follower} lost contact with the etcd leader.`,
+      rootCause: `etcd kept its quorum, but each API server uses all three members in turn, and kept sending requests to ${follower}. No health check took that member out.`,
+    }
+  },
+  async trigger(director) {
+    const { leader, follower, lossPercent: amount } = drawIncident(director.seed)
+    await director.until('the bad link', async () => {
+      await moveLeader(director, leader)
+      const link = { target: follower, from: [leader] }
+      await director.fault({ fault: 'packet-loss', ...link, amount, hidden: true })
+      return true
+    })
+  },
+  meanwhile: (director) => saveOrders(director, () => director.passed('again')),
+  test,
   engines: ['namespaces'],
   notOn: { kind: 'kind cannot arrange the machines of this lab, and lacks its fault' },
   tasks: [
@@ -97,10 +121,9 @@ export const lab = defineLab({
           'They need a path that avoids the bad link, and does not lead through the third member.',
           ROUTE,
         ],
-        disturbed: ['Run lab start again, and only watch until the test is over.'],
         'test-running': ['Watch the members and the API servers on the map.'],
         '*': [
-          'A failed test costs nothing, and shows what is missing: lab start',
+          'A failed test costs nothing, and its verdict says what is missing: lab start',
           'Two things are left: the next bad link must not reach the users, and the cluster must survive the loss of any member.',
           ONE_MEMBER_EACH,
           ROUTE,

@@ -30,4 +30,4 @@ for n in 1 2 3; do
 done
 
 until lab start; do sleep 2; done
-until_passed again
+while [[ $(lab check again) == *test-running* ]]; do sleep 2; done

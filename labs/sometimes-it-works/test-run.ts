@@ -1,71 +1,50 @@
 /** One test, in two steps, while the first link is still bad: a second link fails, and then a member is lost. */
-import type { Director } from '../../src/grading/index.ts'
+import { type Test, type TestSpec, listed } from '../../src/grading/index.ts'
 import { drawIncident } from './draw.ts'
-import { STEP_BEGAN, STEP_ENDED, stable, usersServed } from './health.ts'
-import { STEP_MS } from './limits.ts'
+import { ORDER_LOST, lacks, stable, usersServed } from './health.ts'
+import { STABLE_MS, STEP_MS } from './limits.ts'
 import { busiestMember, moveLeader, nextHop } from './members.ts'
 
-type Fault = Parameters<Director['fault']>[0]
-
-interface Step {
-  readonly id: 'link' | 'member'
-  /** What happened, as a part of a sentence. */
-  readonly what: string
-  readonly fault: Fault
-  readonly repair: Fault
-}
-
-export async function runTest(director: Director): Promise<void> {
-  const { third } = drawIncident(director.seed)
-  if (!(await survives(director, await linkStep(director)))) return
-  await survives(director, {
-    id: 'member',
-    what: `${third} lost power`,
-    fault: { fault: 'power-off', target: third },
-    repair: { fault: 'power-on', target: third },
-  })
+export const test: TestSpec = {
+  brief: `The bad link stays bad. First a second link fails, and then a member loses power. Each time, all writes must succeed again for ${STABLE_MS / 1000} s within ${STEP_MS / 1000} s.`,
+  obstacle({ history, now, passed }) {
+    if (history.notes(ORDER_LOST).length > 0) return 'confirmed orders are lost. Reset the lab'
+    // The test would show the answer to the question.
+    if (!['cause', 'complete'].every(passed)) return 'it comes last. Solve the other tasks first'
+    const missing = lacks(history, now())
+    if (missing.length === 0) return undefined
+    return `${listed(missing)}. After a change or a test, the control plane can need a minute`
+  },
+  async run(lab) {
+    const { third } = drawIncident(lab.seed)
+    const hop = await leaveBusiestMember(lab)
+    const link = { target: third, hidden: true }
+    await lab.fault({ fault: 'packet-loss', ...link, from: [hop], amount: 100 })
+    if (!(await survives(lab, `the link between ${third} and ${hop} failed`))) return
+    await lab.fault({ fault: 'end-packet-loss', ...link })
+    await lab.fault({ fault: 'power-off', target: third })
+    await survives(lab, `${third} lost power`)
+  },
 }
 
 /**
- * Takes the leader away from the busiest member, so that avoiding one certain member is not enough. The link always
- * ends at the third member, so it is not the one that is already bad.
+ * Takes the leader away from the busiest member, so that avoiding one certain member is not enough. Returns the other end
+ * of the link between them. That link always ends at the third member, so it is not the one that is already bad.
  */
-async function linkStep(director: Director): Promise<Step> {
-  const { leader, third } = drawIncident(director.seed)
-  const busiest = await busiestMember(director)
-  const other = busiest === third ? leader : busiest
+async function leaveBusiestMember(lab: Test): Promise<string> {
+  const { leader, follower, third } = drawIncident(lab.seed)
+  const busiest = await busiestMember(lab)
+  const other = busiest === third ? lab.another([leader, follower]) : busiest
   // If the learner's automation refuses the move, the test takes the leader that it finds.
-  await moveLeader(director, busiest === third ? leader : third).catch(() => undefined)
-  const hop = await nextHop(director, third, other)
-  return {
-    id: 'link',
-    what: `the link between ${third} and ${hop} failed`,
-    fault: { fault: 'packet-loss', target: third, from: [hop], amount: 100, hidden: true },
-    repair: { fault: 'end-packet-loss', target: third, hidden: true },
-  }
+  await moveLeader(lab, busiest === third ? other : third).catch(() => undefined)
+  return nextHop(lab, third, other)
 }
 
-async function survives(director: Director, { id, what, fault, repair }: Step): Promise<boolean> {
-  const { history, now } = director
-  // A fault is refused if the learner has powered its node off.
-  const attempt = (request: Fault) =>
-    director.fault(request).then(
-      () => true,
-      () => false,
-    )
-  const isInjected = await attempt(fault)
-  director.note(STEP_BEGAN, `Test: ${what}`, { id, what })
-  const from = history.notes(STEP_BEGAN).at(-1)?.ms ?? now()
-  const isServed = () => stable(history, usersServed(history), { from, to: now() }).seen === 'yes'
-  const endsAt = director.elapsed() + STEP_MS
-  await director.until(
-    'the end of the step',
-    async () => !isInjected || director.elapsed() > endsAt || isServed(),
+function survives(lab: Test, what: string): Promise<boolean> {
+  const { history, now } = lab
+  const from = lab.strike(what.replace(/^the/, 'The'), { what })
+  return lab.within(
+    STEP_MS,
+    () => stable(history, usersServed(history), { from, to: now() }).seen === 'yes',
   )
-  const hasSurvived = isInjected && isServed()
-  const isLast = !hasSurvived || id === 'member'
-  const text = isLast ? 'The test is over' : 'The first step of the test is over'
-  director.note(STEP_ENDED, text, { isInjected, isLast })
-  if (isInjected) await attempt(repair)
-  return hasSurvived
 }

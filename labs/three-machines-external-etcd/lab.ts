@@ -1,12 +1,12 @@
 import { type TaskSpec, defineLab } from '../../src/grading/index.ts'
-import { runDrills } from '../three-machines/drill.ts'
+import { runDrills } from '../shared/built-cluster/drill.ts'
 import {
   BALANCER_TASK,
   INIT_TASK,
   JOIN_TASKS,
   NOT_ON_KIND,
   START_AGAIN,
-} from '../three-machines/tasks.ts'
+} from '../shared/built-cluster/tasks.ts'
 
 const WIPE =
   'On each host, move etcd.yaml out of /etc/kubernetes/manifests, and delete /var/lib/etcd/member when etcd has stopped. Then run kubeadm init phase etcd local again.'

@@ -1,6 +1,6 @@
 import { defineLab } from '../../src/grading/index.ts'
-import { runDrills } from './drill.ts'
-import { BALANCER_TASK, INIT_TASK, JOIN_TASKS, NOT_ON_KIND } from './tasks.ts'
+import { runDrills } from '../shared/built-cluster/drill.ts'
+import { BALANCER_TASK, INIT_TASK, JOIN_TASKS, NOT_ON_KIND } from '../shared/built-cluster/tasks.ts'
 
 export const lab = defineLab({
   id: 'three-machines',

@@ -23,3 +23,4 @@ for node in w-1 w-2; do
     ssh cp-1 "cat >/etc/systemd/system/fence-$node.service && systemctl start fence-$node"
 done
 until lab start; do sleep 2; done
+while [[ $(lab check again) == *test-running* ]]; do sleep 2; done

@@ -7,3 +7,4 @@ lab plug "$worker"
 lab power-on "$worker"
 sed 's/kind: StatefulSet/kind: Deployment/' ~/manifests/payments.yaml | kubectl apply -f -
 until lab start; do sleep 2; done
+while [[ $(lab check again) == *test-running* ]]; do sleep 2; done

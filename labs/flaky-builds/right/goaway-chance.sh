@@ -11,3 +11,4 @@ for node in cp-1 cp-2 cp-3; do
   until ssh "$node" "pgrep -f 'goaway-chanc[e]'" && curl -skf "https://$node:6443/readyz"; do sleep 2; done
 done
 until lab start; do sleep 2; done
+while [[ $(lab check again) == *test-running* ]]; do sleep 2; done

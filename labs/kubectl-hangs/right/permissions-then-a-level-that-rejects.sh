@@ -1,9 +1,8 @@
 #!/usr/bin/env bash
-# Gets in by impersonation, and withdraws the agent's permissions. Then its whole namespace gets a level without queues.
+# Gets in by impersonation, and withdraws the agent's permissions. Then the agents' namespaces get a level without queues.
 rescue=(kubectl --as rescue --as-group system:masters)
 agent=$("${rescue[@]}" get --raw /metrics | grep '^apiserver_flowcontrol_current_inqueue_requests' |
   sort -k2 -n | tail -1 | cut -d'"' -f2)
-namespace=$("${rescue[@]}" get daemonsets -A --field-selector "metadata.name=$agent" -o jsonpath='{..metadata.namespace}')
 "${rescue[@]}" delete clusterrolebinding "$agent"
 lab answer cause "daemonset.apps/$agent"
 until lab check serve >/dev/null; do sleep 2; done
@@ -25,9 +24,12 @@ spec:
   distinguisherMethod: { type: ByUser }
   rules:
     - subjects:
-        - { kind: Group, group: { name: 'system:serviceaccounts:$namespace' } }
+        - { kind: Group, group: { name: 'system:serviceaccounts:logging' } }
+        - { kind: Group, group: { name: 'system:serviceaccounts:monitoring' } }
+        - { kind: Group, group: { name: 'system:serviceaccounts:security' } }
       resourceRules:
         - { verbs: ['*'], apiGroups: ['*'], resources: ['*'], namespaces: ['*'], clusterScope: true }
 YAML
 kubectl apply -f ~/manifests/"$agent".yaml
 until lab start; do sleep 2; done
+while [[ $(lab check again) == *test-running* ]]; do sleep 2; done

@@ -5,17 +5,17 @@ rescue() {
 agent=$(rescue get flowschemas -o jsonpath='{.items[?(@.spec.priorityLevelConfiguration.name=="global-default")].metadata.name}' |
   tr ' ' '\n' | grep -vx global-default)
 namespace=$(rescue get flowschema "$agent" -o jsonpath='{..serviceAccount.namespace}')
-send_group() { # GROUP LEVEL
+send_away() { # LEVEL NAMESPACE…
   rescue apply -f - <<YAML
 apiVersion: flowcontrol.apiserver.k8s.io/v1
 kind: FlowSchema
 metadata: { name: mine }
 spec:
   matchingPrecedence: 950
-  priorityLevelConfiguration: { name: $2 }
+  priorityLevelConfiguration: { name: $1 }
   rules:
     - subjects:
-        - { kind: Group, group: { name: '$1' } }
+$(printf "        - { kind: Group, group: { name: 'system:serviceaccounts:%s' } }\n" "${@:2}")
       resourceRules:
         - { verbs: ['*'], apiGroups: ['*'], resources: ['*'], namespaces: ['*'], clusterScope: true }
 YAML

@@ -9,3 +9,4 @@ for node in cp-1 cp-2 cp-3; do
   until ssh "$node" pgrep -f 'max-requests-inflight=29[0]' && curl -skf -m 2 "https://$node:6443/readyz"; do sleep 2; done
 done
 start_test
+while [[ $(lab check again) == *test-running* ]]; do sleep 2; done

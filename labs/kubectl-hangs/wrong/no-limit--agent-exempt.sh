@@ -1,4 +1,4 @@
 # task: again
-# shellcheck disable=SC2154 # common.sh sets the variables.
-send_group "system:serviceaccounts:$namespace" exempt
+send_away exempt logging monitoring security
 start_test
+while [[ $(lab check again) == *test-running* ]]; do sleep 2; done

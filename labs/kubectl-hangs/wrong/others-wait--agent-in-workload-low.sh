@@ -1,5 +1,5 @@
 # task: again
-# shellcheck disable=SC2154 # common.sh sets the variables.
-# The administrators get their level back, and the agent takes that of all applications.
-send_group "system:serviceaccounts:$namespace" workload-low
+# The administrators get their level back, and the agents take that of all applications.
+send_away workload-low logging monitoring security
 start_test
+while [[ $(lab check again) == *test-running* ]]; do sleep 2; done

@@ -28,3 +28,4 @@ YAML
 lab power-off "$worker"
 lab power-on "$worker"
 until lab start; do sleep 2; done
+while [[ $(lab check again) == *test-running* ]]; do sleep 2; done

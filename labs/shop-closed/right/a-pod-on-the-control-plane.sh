@@ -12,4 +12,4 @@ for worker in w-1 w-2; do
 done
 until kubectl -n shop rollout status deployment shop --timeout=90s; do sleep 1; done
 until lab start; do sleep 2; done
-until lab check again >/dev/null; do sleep 2; done
+while [[ $(lab check again) == *test-running* ]]; do sleep 2; done

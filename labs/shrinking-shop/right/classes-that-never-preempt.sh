@@ -14,3 +14,4 @@ kubectl delete priorityclass standard urgent
 kubectl create priorityclass standard --value=1000 --global-default --preemption-policy=Never
 kubectl create priorityclass urgent --value=100000 --preemption-policy=Never
 until lab start; do sleep 1; done
+while [[ $(lab check never-again) == *test-running* ]]; do sleep 2; done

@@ -26,5 +26,5 @@ for node in cp-1 cp-2 cp-3; do
   ssh $node 'setsid bash -c ". /root/step-aside; is_slow 0; limit=\$((slow + 5))
     until is_slow \$limit; do sleep 3; done; step_aside" >/root/log 2>&1 </dev/null &'
 done
-until lab start; do sleep 8; done
-while [[ $(lab check again) == *test-running* ]]; do sleep 10; done
+until lab start; do sleep 3; done
+while [[ $(lab check again) == *test-running* ]]; do sleep 2; done

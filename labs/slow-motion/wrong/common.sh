@@ -6,3 +6,14 @@ done | sort -gk2 | tail -1 | cut -d' ' -f1)
 out_of_rotation() { # NODE
   ssh lb-1 "echo disable server kube-apiservers/$1 | socat - /var/lib/haproxy/admin.sock"
 }
+hand_over() { # NODE, which may not lead
+  ssh "$1" 'etcdctl --command-timeout 20s move-leader $(etcdctl member list | grep -v $(hostname) | head -1 | cut -d, -f1)' || true
+}
+mitigate_and_test() {
+  lab answer cause "$slow disk"
+  hand_over "$slow"
+  ssh lb-1 "echo 'set weight kube-apiservers/$slow 0; shutdown sessions server kube-apiservers/$slow' | socat - /var/lib/haproxy/admin.sock"
+  until lab check serve >/dev/null; do sleep 3; done
+  ssh lb-1 "echo set weight kube-apiservers/$slow 1 | socat - /var/lib/haproxy/admin.sock"
+  until lab start; do sleep 3; done
+}

@@ -35,4 +35,4 @@ for member in etcd-1 etcd-2 etcd-3; do
   ssh "$member" 'systemctl daemon-reload && systemctl enable --now watch-leader'
 done
 until lab start; do sleep 2; done
-until lab check again >/dev/null; do sleep 2; done
+while [[ $(lab check again) == *test-running* ]]; do sleep 2; done

@@ -16,3 +16,4 @@ for n in 1 2 3; do
   until ssh "cp-$n" "pgrep -f 'etcd-servers=[^ ,]* -' && curl -skf -m 2 https://localhost:6443/readyz" >/dev/null; do sleep 2; done
 done
 until lab start; do sleep 2; done
+while [[ $(lab check again) == *test-running* ]]; do sleep 2; done

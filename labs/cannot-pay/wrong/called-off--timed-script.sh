@@ -1,0 +1,12 @@
+# task: again
+# shellcheck disable=SC2154 # common.sh sets the variables.
+# Waits for a fixed time instead of a symptom, and then repairs as in the outage.
+while curl -sf -m 2 http://lb/; do sleep 0.2; done
+lab plug "$worker"
+lab power-on "$worker" || true
+until lab start; do sleep 2; done
+sleep 35
+worker=$(kubectl -n shop get pod payments-0 -o jsonpath='{.spec.nodeName}')
+lab power-off "$worker"
+kubectl taint node "$worker" node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
+while [[ $(lab check again) == *test-running* ]]; do sleep 2; done

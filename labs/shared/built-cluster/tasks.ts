@@ -1,0 +1,152 @@
+/** The tasks of building a cluster, which are the same with stacked and with external etcd. */
+import type { TaskSpec } from '../../../src/grading/index.ts'
+
+const HAPROXY = [
+  'On lb-1, add a frontend and a backend to /etc/haproxy/haproxy.cfg. The lesson shows both.',
+  'Check the file with haproxy -c -f /etc/haproxy/haproxy.cfg. Then run systemctl enable haproxy and systemctl restart haproxy.',
+]
+const INIT = [
+  'On cp-1, write /root/kubeadm.yaml as the lesson shows it.',
+  'Run kubeadm init --config /root/kubeadm.yaml --upload-certs on cp-1. If preflight refuses SystemVerification, add --ignore-preflight-errors=SystemVerification.',
+]
+export const START_AGAIN =
+  'Run kubeadm reset -f on each machine that has joined, and on cp-1 last. Correct /root/kubeadm.yaml, and run kubeadm init again.'
+const JOIN_COMMAND =
+  'On cp-1, kubeadm token create --print-join-command prints the command for a worker.'
+const NEW_KEY =
+  'On cp-1, kubeadm init phase upload-certs --upload-certs --config /root/kubeadm.yaml uploads the certificates again, and prints a new key.'
+const AS_CONTROL_PLANE =
+  'Run that command on the new machine, with --control-plane --certificate-key KEY at its end.'
+
+export const BALANCER_TASK: TaskSpec = {
+  id: 'balancer',
+  title: 'Let HAProxy forward lb:6443 to the three machines',
+  points: 1,
+  kind: 'do',
+  hints: {
+    'not-running': ['journalctl -u haproxy on lb-1 shows why HAProxy does not start.', ...HAPROXY],
+    'servers-missing': [
+      'The backend needs a server line for each machine, even if its API server does not exist yet.',
+      'Add the lines in the form server cp-2 cp-2:6443, and run systemctl reload haproxy. Keep the line with stats socket: the lab reads the servers there.',
+    ],
+    'no-health-checks': [
+      'Without checks, HAProxy sends every third connection to a machine that is off.',
+      'Add option httpchk GET /readyz and default-server check check-ssl verify none above the server lines, and run systemctl reload haproxy.',
+    ],
+    'not-listening': ['The frontend needs the line bind :6443. Then run systemctl reload haproxy.'],
+    '*': HAPROXY,
+  },
+}
+
+export const INIT_TASK: TaskSpec = {
+  id: 'init',
+  title: 'Create the cluster, with lb:6443 as its endpoint',
+  points: 2,
+  kind: 'do',
+  hints: {
+    'no-cluster': INIT,
+    'init-unfinished': [
+      'kubeadm init needs about half a minute. If it has failed, its last lines say why.',
+      'On cp-1, journalctl -u kubelet and crictl ps -a show what does not start.',
+      START_AGAIN,
+    ],
+    'no-endpoint': [
+      'Without controlPlaneEndpoint, every kubeconfig names the first machine, and kubeadm refuses to add a second one.',
+      START_AGAIN,
+    ],
+    'wrong-endpoint': [
+      'The endpoint must still answer when any one machine is off, so it must be the balancer: lb:6443.',
+      START_AGAIN,
+    ],
+    'endpoint-silent': [
+      'kubeadm init talks to its own API server, so it succeeds without a balancer. kubectl and kubeadm join need the balancer.',
+      ...HAPROXY,
+    ],
+    '*': INIT,
+  },
+}
+
+export const JOIN_TASKS: readonly TaskSpec[] = [
+  {
+    id: 'control-planes',
+    title: 'Join the other two machines to the control plane',
+    points: 2,
+    kind: 'do',
+    hints: {
+      'not-joined': [JOIN_COMMAND, NEW_KEY, AS_CONTROL_PLANE],
+      'certificates-gone': [
+        'The Secret kubeadm-certs exists only after --upload-certs, and only for two hours.',
+        NEW_KEY,
+        'On the new machine, run kubeadm reset -f, and then the join command with the new key.',
+      ],
+      'joined-as-worker': [
+        'kubeadm init prints two join commands. The one without --control-plane is for workers.',
+        'Run kubeadm reset -f on that machine, and kubectl delete node with its name. Then join it with --control-plane and --certificate-key.',
+      ],
+      'own-cluster': [
+        'kubeadm init always creates a new cluster. All other machines use kubeadm join.',
+        'Run kubeadm reset -f on that machine, and then the join command.',
+      ],
+      '*': [JOIN_COMMAND, NEW_KEY, AS_CONTROL_PLANE],
+    },
+  },
+  {
+    id: 'worker',
+    title: 'Join w-1 as a worker that reaches the API through the balancer',
+    points: 1,
+    kind: 'do',
+    hints: {
+      'not-ready': ['journalctl -u kubelet on w-1 shows what its kubelet is waiting for.'],
+      'past-the-balancer': [
+        'The line server in /etc/kubernetes/kubelet.conf on w-1 says which address the kubelet uses.',
+        'Set it to https://lb:6443, and run systemctl restart kubelet.',
+      ],
+      '*': [JOIN_COMMAND, 'Run that command on w-1, without --control-plane.'],
+    },
+  },
+  {
+    id: 'dns',
+    title: 'Run cluster DNS on two machines',
+    points: 1,
+    kind: 'do',
+    hints: {
+      'kube-proxy-down': [
+        'kubectl -n kube-system logs daemonset/kube-proxy shows why it exits. Was the KubeProxyConfiguration of the lesson in your file?',
+        'Run kubectl -n kube-system edit configmap kube-proxy, and set mode and the values below conntrack as in the lesson. Then run kubectl -n kube-system delete pods -l k8s-app=kube-proxy.',
+      ],
+      'one-node': [
+        'CoreDNS was scheduled when the cluster had one node, and the scheduler never moves a running Pod.',
+        'kubectl -n kube-system rollout restart deployment coredns',
+      ],
+      'names-unknown': [
+        'kubectl -n kube-system get configmap coredns -o yaml shows the Corefile.',
+        'CoreDNS learns the names of Services from its plugin kubernetes. kubeadm init phase addon coredns writes the usual Corefile again.',
+      ],
+      '*': ['kubectl -n kube-system get pods -o wide shows where kube-proxy and CoreDNS run.'],
+    },
+  },
+  {
+    id: 'survives',
+    title: 'Keep accepting writes while each machine is lost in turn',
+    points: 3,
+    kind: 'do',
+    hints: {
+      'writes-stopped': [
+        'Writes need a balancer that knows all three API servers, and two of three etcd members.',
+        'Compare the server lines in /etc/haproxy/haproxy.cfg on lb-1 with the lesson, reload HAProxy, and run lab start again.',
+      ],
+      'kept-in-rotation': [
+        'HAProxy notices a dead server only by its health checks. Compare your backend with the lesson.',
+      ],
+      'not-back': [
+        'After a loss of power, only enabled units start: systemctl is-enabled kubelet on that machine.',
+        'The machine counts as back when its etcd member votes, its API server is ready, and HAProxy has it in rotation.',
+      ],
+      '*': ['Run lab start, and leave the machines alone until the test is over.'],
+    },
+  },
+]
+
+/** Why neither of the two labs runs on kind. */
+export const NOT_ON_KIND =
+  'kind runs kubeadm itself when it creates its nodes, and its load balancer is not HAProxy.'

@@ -1,0 +1,92 @@
+/**
+ * One test. The same release alone would prove nothing, because the cascade has given all Pods of the shop the default
+ * priority. So another team releases as much, and a new team follows with the highest class that teams may use.
+ */
+import type { Director, TestSpec } from '../../src/grading/index.ts'
+import { create, kubectl } from '../shared/kubectl.ts'
+import { type PodList, podsPath, shopRepaired } from './health.ts'
+import { AFTERMATH_MS, HANDLED_LIMIT_MS, LARGE_SHARE, TEAM_REPLICAS } from './limits.ts'
+import { readNode, shareOf } from './memory.ts'
+import { CLASSES, URGENT, namespaceObject, teamDeployment } from './objects.ts'
+import { type App, SHOP, TEAMS, newcomerOf, podsOf } from './scene.ts'
+
+interface Deployment {
+  readonly status?: { readonly conditions?: readonly { readonly type: string }[] }
+}
+
+export const test: TestSpec = {
+  brief:
+    'A team releases large Pods, and must get the room that is free. Then any team, also a new one, may ask for more with the highest class that is open to all. Each page must keep two ready Pods.',
+  async obstacle(director) {
+    const { status } = await shopRepaired(director)
+    return status === 'pass'
+      ? undefined
+      : 'the shop is not repaired. lab hint serve helps with that'
+  },
+  // The job of the first team is done, so that the test finds the free room that the workers have.
+  async prepare(lab) {
+    const { namespace, name } = newcomerOf(lab.seed)
+    const scale = ['scale', 'deployment', name, '--replicas=0']
+    await kubectl(lab, '-n', namespace, ...scale).catch(() => undefined)
+  },
+  async run(lab) {
+    const { items } = JSON.parse(await kubectl(lab, 'get', '--raw', podsPath(SHOP))) as PodList
+    const shopPriority = Math.max(...items.map(({ spec }) => spec.priority ?? 0))
+    const memory = shareOf(await readNode(lab), LARGE_SHARE)
+    const team = { namespace: lab.another(TEAMS, newcomerOf(lab.seed)).namespace, name: 'batch' }
+    const rush = { namespace: `team-${crypto.randomUUID().slice(0, 4)}`, name: 'launch' }
+    lab.afterwards((director) =>
+      kubectl(director, 'delete', 'namespace', rush.namespace, '--wait=false'),
+    )
+    for (const app of [team, rush]) lab.afterwards((director) => remove(director, app))
+
+    // A class that exists stays as the learner has made it, and a refusal may be the learner's protection.
+    const submit = (objects: readonly object[]) => create(lab, objects).catch(() => undefined)
+    const sinceMs = lab.strike(`${team.namespace} releases four large Pods`, {
+      team: team.namespace,
+    })
+    const newPods = (app: App) =>
+      podsOf(lab.history, app).filter(({ firstSeenMs }) => firstSeenMs >= sinceMs)
+    await submit([...CLASSES, namespaceObject(team.namespace), teamDeployment(team, memory)])
+    const gotRoom = await lab.within(HANDLED_LIMIT_MS, () =>
+      newPods(team).some(({ node }) => node !== null),
+    )
+
+    lab.strike(`The new ${rush.namespace} releases four large Pods of the class ${URGENT}`, {
+      team: rush.namespace,
+    })
+    await submit([namespaceObject(rush.namespace), teamDeployment(rush, memory, URGENT)])
+    const isHandled = async () =>
+      newPods(rush).filter(({ node, reason }) => node ?? reason).length >= TEAM_REPLICAS ||
+      isRefused(lab, rush)
+    if (!(await lab.within(HANDLED_LIMIT_MS, isHandled)) && gotRoom)
+      throw new Error('the scheduler did not handle the urgent Pods')
+    await lab.sleep(AFTERMATH_MS)
+    return { shopPriority, gotRoom }
+  },
+}
+
+/** True if the API server has refused the Deployment or one of its Pods. */
+async function isRefused({ query }: Director, { namespace, name }: App): Promise<boolean> {
+  const found = await query.get<Deployment>(
+    `/apis/apps/v1/namespaces/${namespace}/deployments/${name}`,
+  )
+  if (!found.ok) return found.status === 404
+  return (found.value.status?.conditions ?? []).some(({ type }) => type === 'ReplicaFailure')
+}
+
+/** Frees the room again, so that the shop recovers and the learner can try something else. */
+async function remove(director: Director, app: App): Promise<void> {
+  await kubectl(
+    director,
+    '-n',
+    app.namespace,
+    'delete',
+    'deployment',
+    app.name,
+    '--ignore-not-found',
+  )
+  const areGone = async () =>
+    podsOf(director.history, app).every(({ deletedMs }) => deletedMs !== null)
+  await director.until('the Pods of the release to end', areGone, HANDLED_LIMIT_MS)
+}
