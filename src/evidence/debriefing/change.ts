@@ -1,6 +1,6 @@
 import type { Author } from './facts.ts'
 
-/** Something that was done to the cluster. Its text is `what: subject`, such as `Restarted: kubelet on cp-1`. */
+/** Something that was done to the cluster. */
 export interface Change {
   readonly ms: number
   readonly line: number
@@ -9,8 +9,14 @@ export interface Change {
   readonly seat?: number
   readonly what: string
   readonly subject: string
+  /** `clause`: `what` is the verb of `subject`. */
+  readonly form?: 'clause' | 'command' | 'file'
   /** The node of a process. Absent for API objects. */
   readonly node?: string
 }
 
 export const mayBeLearners = ({ by }: Change): boolean => by === 'learner' || by === 'unknown'
+
+/** Such as `Restarted: kubelet on cp-1`, or `w-1 lost power`. */
+export const changeWords = ({ what, subject, form }: Change): string =>
+  form === 'clause' ? `${subject} ${what}` : `${what}: ${subject}`

@@ -1,7 +1,8 @@
 /** Lists what was done to the cluster, by whom, and which of the learner's changes were followed by an interruption. */
 import { someOf } from '../../lib/words.ts'
 import type { Actor } from '../../wire/evidence.ts'
-import { REPAIRS } from '../../wire/faults.ts'
+import { FAULTS, FAULT_KINDS, REPAIRS } from '../../wire/faults.ts'
+import { seenEffect } from '../../wire/seen-faults.ts'
 import { type Attempt, type LineOf, isIn, linesOf } from './attempt.ts'
 import { type Change, mayBeLearners } from './change.ts'
 import { editChanges } from './edit-changes.ts'
@@ -17,6 +18,7 @@ import {
 } from './limits.ts'
 import { objectChanges } from './object-changes.ts'
 import { processChanges } from './process-changes.ts'
+import { stepChanges } from './step-changes.ts'
 import type { Work } from './work.ts'
 
 const AUTHORS: Readonly<Record<Actor, Author>> = {
@@ -39,6 +41,7 @@ export function changesOf(attempt: Attempt): Change[] {
       : change
   }
   const all = [
+    ...stepChanges(attempt),
     ...linesOf(attempt, 'fault').map((line) => attributed(faultChange(line), SEEN_LATE_MS)),
     ...[...processChanges(attempt), ...objectChanges(attempt), ...editChanges(attempt)].map(
       (each) => attributed(each),
@@ -49,19 +52,13 @@ export function changesOf(attempt: Attempt): Change[] {
 
 function faultChange(line: LineOf<'fault'>): Change {
   const { fault, phase, target, from, by, seat, seen, ms, n } = line
-  const repair = Object.entries(REPAIRS).find(([, undone]) => undone === fault)?.[0]
-  const what = phase === 'begin' ? `Fault ${fault}` : `End of the fault ${fault}`
-  const subject = from ? `${target} from ${from.join(' and ')}` : target
+  const repair = FAULTS.find((each) => REPAIRS[each] === fault)
+  const { effect } = FAULT_KINDS[phase === 'end' ? (repair ?? fault) : fault]
+  const what = from ? `${effect} (towards ${from.join(' and ')})` : effect
+  const change = { ms, line: n, subject: target, what, form: 'clause' } as const
   // The recorder assumes that a fault which it finds on a node is the learner's, but a director can make one, too.
-  if (seen) return { ms, line: n, subject, what: `${what}, made on the node`, by: 'unknown' }
-  return {
-    ms,
-    line: n,
-    subject,
-    what: phase === 'end' && repair ? `Repair ${repair}` : what,
-    by: AUTHORS[by],
-    ...(seat && { seat }),
-  }
+  if (seen) return { ...change, what: seenEffect(seen, line), by: 'unknown' }
+  return { ...change, by: AUTHORS[by], ...(seat && { seat }) }
 }
 
 /** Something that the set-up, the director or an instructor did. Without `node`, it may have changed anything. */
@@ -93,6 +90,7 @@ function grouped(changes: readonly Change[]): Change[] {
     const last = group?.at(-1)
     if (
       last?.what === change.what &&
+      (change.form === undefined || change.form === 'file') &&
       last.by === change.by &&
       last.seat === change.seat &&
       change.ms - last.ms <= SAME_CHANGE_MS

@@ -64,7 +64,7 @@ test('until an incident is repaired or over, changes that may give its cause awa
   const log = incident()
   log.fault(61_000, 'freeze', 'w-1', 'begin', { by: 'schedule' })
   log.fault(62_000, 'kill', 'cp-1/etcd', 'begin', { by: 'learner' })
-  expect(postMortem(of(log))).toContain('Fault kill: cp-1/etcd')
+  expect(postMortem(of(log))).toContain('cp-1/etcd was killed')
   expect(JSON.stringify(of(log))).not.toMatch(/web-a|w-1/)
   expect(of(log).outages).toMatchObject([{ served: { state: 'not-served' }, repaired: null }])
   log.write(63_000, { kind: 'lab', state: 'ended' })
@@ -102,7 +102,7 @@ test('an interruption is put after the learner’s last change, but not if the l
   }
   expect(setbacks([])).toMatchObject([
     {
-      text: 'Fault freeze: cp-2',
+      text: 'cp-2 is frozen',
       followedBy: [
         { work: 'writes via lb', state: 'failed', afterMs: 1_000, forMs: 20_000 },
         { work: 'requests to web', state: 'slow', afterMs: 2_000, forMs: 19_000 },
@@ -226,8 +226,75 @@ test('the debriefing of a team says who did what, as far as the evidence can tel
   const rowsOf = (members?: readonly { seat: number; name: string }[]) =>
     postMortem(debrief({ head, lines: log.lines, members }))
       .split('\n')
-      .filter((row) => /freeze|Answer/.test(row))
+      .filter((row) => /frozen|Answered/.test(row))
       .map((row) => row.split('|').at(-2)?.trim())
   expect(rowsOf()).toEqual(['seat 1', 'seat 2', 'the team', 'seat 2'])
   expect(rowsOf([{ seat: 2, name: 'Ben' }])).toEqual(['seat 1', 'Ben', 'the team', 'Ben'])
+})
+
+/** The learner ends the outage with an editor, fails a first test by hand, prepares, and passes the second. */
+function told(): EvidenceLog {
+  const log = createEvidenceLog()
+  const note = (ms: number, topic: string, text: string, values = {}) =>
+    log.write(ms, { kind: 'note', topic, text, values })
+  const typed = (ms: number, text: string) => log.write(ms, { kind: 'typed', node: 'lb-1', text })
+  const tested = (ms: number, status: 'pass' | 'fail', code: string, message: string) => {
+    log.write(ms, { kind: 'director', event: 'start' })
+    note(ms + 5_000, 'test', 'w-2 hangs')
+    note(ms + 9_000, 'test-end', 'The test is over')
+    log.write(ms + 9_500, { kind: 'verdict', task: 'never', status, code, message })
+  }
+  log.ready(10_000)
+  note(10_000, 'incident-story', '', {
+    trigger: 'A bad ACL.',
+    rootCause: 'One path.',
+    users: 'app/web',
+  })
+  log.write(20_000, { kind: 'typed', node: 'workstation', text: 'kubectl get pods', reads: true })
+  typed(30_000, 'vi haproxy.cfg | `x`')
+  log.write(55_000, {
+    kind: 'file',
+    node: 'lb-1',
+    path: '/etc/haproxy/haproxy.cfg',
+    event: 'changed',
+  })
+  log.app(10_000, 60_000, false)
+  passes(log, 66_000, 'serve')
+  tested(
+    70_000,
+    'fail',
+    'by-hand',
+    'Test 1: A manual step ended the test. Run lab start to test again.',
+  )
+  typed(85_000, 'kubectl scale deployment web --replicas=3')
+  tested(90_000, 'pass', 'ok', 'Test 2: The shop answered.')
+  log.app(60_000, 100_000, true)
+  return log
+}
+
+test('the story of an incident says what broke, what ended it, and whether the fix held', () => {
+  const { story, tests, chart } = of(told()).incident ?? {}
+  expect(story).toEqual({
+    trigger: 'A bad ACL.',
+    rootCause: 'One path.',
+    impact: 'The outage lasted 50 s. In that time, 100 % of users’ requests failed.',
+    endedBy:
+      "Users were served again 30 s after step 1. (1) `vi haproxy.cfg | 'x'` → Edited: /etc/haproxy/haproxy.cfg on lb-1.",
+    prevention:
+      'It held (test 2). The shop answered. Changes between the outage and this test: (2) `kubectl scale deployment web --replicas=3`.',
+  })
+  expect(tests).toMatchObject([
+    { result: 'void', strikes: ['w-2 hangs'], verdict: 'A manual step ended the test.' },
+    { result: 'held' },
+  ])
+  expect([chart?.slices[0]?.failed, chart?.slices.at(-2)?.failed]).toEqual([1, 0])
+})
+
+test('the post-mortem draws the incident, and a command cannot break its table', () => {
+  const markdown = postMortem(of(told()), 'UTC')
+  expect(markdown).toMatch(
+    /^failed {2}█{33}.·{26}\nslow {4}·{60}\nsteps +1 +2\ntests +\[1 – +\] +\[2 ✓ +\]$/m,
+  )
+  expect(markdown).toContain("(1) Ran on lb-1: `vi haproxy.cfg \\| 'x'`")
+  expect(markdown).toContain('Looked on workstation: `kubectl get pods`')
 })

@@ -6,10 +6,11 @@ import type { Recording, RecordingHead } from '../recording/index.ts'
 import { attemptsOf, isIn, linesOf } from './attempt.ts'
 import { mayBeLearners } from './change.ts'
 import { changesOf, setbacksOf } from './changes.ts'
-import { type Exercise, exerciseOf } from './exercise.ts'
+import { type Exercise, exerciseOf, isStory } from './exercise.ts'
 import type { Debriefing, Loss, Outage, Period } from './facts.ts'
 import { type Failure, failuresOf } from './failures.ts'
 import { servedIn } from './harm.ts'
+import { incidentOf } from './incident/index.ts'
 import { type Findings, periodOf } from './period.ts'
 import { workOf } from './work.ts'
 
@@ -25,10 +26,10 @@ export interface DebriefedRun {
 /** Throws `no-debriefing` if the lab has none, and `bad-recording`. */
 export function debrief(run: DebriefedRun): Debriefing {
   const { lab, module } = run.head
-  const exercise = exerciseOf(lab, module)
+  const exercise = exerciseOf(lab, module, run.lines.find(isStory))
   if (!exercise)
     throw new HalabError('no-debriefing', `the lab ${lab} has no debriefing`, {
-      hint: 'The labs of the module incidents have one, and so do drills and game-day. For a run of a course of your own, add --course.',
+      hint: 'Incidents have one, and so do drills and game-day. For a run of a course of your own, add --course.',
     })
   try {
     return factsOf(exercise, run)
@@ -49,18 +50,25 @@ function factsOf(exercise: Exercise, run: DebriefedRun): Debriefing {
     const attempt = { ...each, members }
     return { attempt, failures: failuresOf(exercise, attempt, head.tasks) }
   })
+  // An incident with a story stays covered until the learner knows its cause.
   const withheld =
-    exercise === 'incident' && !isOver && !attempts.some(({ failures }) => failures[0]?.repair)
+    exercise === 'incident' &&
+    !isOver &&
+    !lines.some(isStory) &&
+    !attempts.some(({ failures }) => failures[0]?.repair)
   const parts = attempts.map(({ attempt, failures }) => {
     const work = workOf(attempt)
     const changes = changesOf(attempt).filter(({ by }) => !withheld || by === 'learner')
     const findings = { attempt, work, changes, setbacks: setbacksOf(attempt, changes, work) }
     return {
+      findings,
       outages: failures.map((failure) => outageOf(findings, failure)),
       outside: periodOf(findings, complement(failures, attempt)),
     }
   })
   const { name, lab, title, startedAt } = head
+  const told =
+    parts.findLast(({ findings }) => findings.changes.some(mayBeLearners)) ?? parts.at(-1)
   return {
     version: 1,
     name,
@@ -70,6 +78,9 @@ function factsOf(exercise: Exercise, run: DebriefedRun): Debriefing {
     ...(members && { members }),
     covered,
     withheld,
+    ...(exercise === 'incident' &&
+      !withheld &&
+      told && { incident: incidentOf(told.findings, head.tasks) }),
     outages: parts.flatMap(({ outages }) => outages),
     outside: joined(parts.map(({ outside }) => outside)),
     // After a game, the director reads the acknowledged orders from each etcd member.

@@ -1,5 +1,6 @@
 /** A debriefing as data, which `halab debrief --json` prints. Durations are in ms, and never include pauses. */
 import type { TeamMember } from '../../wire/teams-api.ts'
+import type { Slice } from '../users/index.ts'
 
 export interface Debriefing {
   readonly version: 1
@@ -14,6 +15,8 @@ export interface Debriefing {
   readonly covered: boolean
   /** True while an incident is not repaired. Changes that may not be the learner's would give its cause away. */
   readonly withheld: boolean
+  /** Set for an incident, unless it is `covered` or `withheld`. */
+  readonly incident?: Incident
   readonly outages: readonly Outage[]
   /** The time that belongs to no outage, such as the preparation of a game. */
   readonly outside: Period
@@ -41,7 +44,8 @@ export interface Outage extends Period {
 }
 
 export type Served =
-  | { readonly state: 'served'; readonly afterMs: number }
+  /** `ms` is on the clock of the evidence. */
+  | { readonly state: 'served'; readonly ms: number; readonly afterMs: number }
   | { readonly state: 'not-served' | 'not-interrupted' | 'not-observed' }
 
 export interface Loss {
@@ -84,4 +88,44 @@ export interface Gap {
   readonly of: string
   readonly at: string
   readonly forMs: number
+}
+
+/** The last attempt at an incident in which the learner has done something. */
+export interface Incident {
+  readonly epoch: number
+  readonly story: Story
+  readonly chart: Chart
+  readonly tests: readonly TestResult[]
+  readonly timeline: readonly Moment[]
+}
+
+export type Story = Readonly<
+  Record<'trigger' | 'rootCause' | 'impact' | 'endedBy' | 'prevention', string>
+>
+
+export interface TestResult {
+  readonly began: string
+  /** `void`: the test says nothing about the cluster. `open`: it has no verdict. */
+  readonly result: 'held' | 'failed' | 'void' | 'open'
+  readonly strikes: readonly string[]
+  readonly verdict: string
+}
+
+export interface Moment extends Pick<Event, 'at' | 'by' | 'seat' | 'text'> {
+  /** Set if the learner has changed something. The story and the chart use this number. */
+  readonly step?: number
+}
+
+/** Positions are shares of the time from `began` to `ended`. */
+export interface Chart {
+  /** What users did, such as `requests to shop`. */
+  readonly of: string
+  readonly began: string
+  readonly ended: string
+  readonly slices: readonly Slice[]
+  readonly steps: readonly { readonly number: number; readonly at: number }[]
+  readonly tests: readonly (Pick<TestResult, 'result'> & {
+    readonly from: number
+    readonly to: number
+  })[]
 }

@@ -5,6 +5,7 @@ import { whoOfTeam } from '../../wire/seats.ts'
 import type { RecordingHead } from '../recording/index.ts'
 import { type Attempt, type LineOf, linesOf } from './attempt.ts'
 import type { Exercise } from './exercise.ts'
+import { testsIn } from './incident/tests.ts'
 import { CRASH_MS } from './limits.ts'
 
 export interface Failure extends Interval {
@@ -37,15 +38,12 @@ export function failuresOf(exercise: Exercise, attempt: Attempt, tasks: Tasks): 
 /** An incident begins broken. Its last task is to make it impossible, which each `lab start` puts to the test. */
 function incident(attempt: Attempt, tasks: Tasks): Failure[] {
   const work = tasks.filter(({ kind }) => kind !== 'question').map(({ id }) => id)
-  const starts = linesOf(attempt, 'director').filter(({ event }) => event === 'start')
   const repair = confirmed(attempt, work.length > 1 ? work.slice(0, -1) : work)
-  const proof = confirmed(attempt, work.slice(-1))
   return [
     { title: 'The incident', from: attempt.from, to: Infinity, repair },
-    ...starts.map(({ ms }, i): Failure => {
-      const isProven = proof && proof.ms >= ms && proof.ms < (starts[i + 1]?.ms ?? Infinity)
-      const title = `Test ${i + 1}: the lab repeats the trigger`
-      return { title, from: ms, to: Infinity, repair: isProven ? proof : undefined }
+    ...testsIn(attempt, work.at(-1)).map(({ from, to, result }, i): Failure => {
+      const proof = result === 'held' ? confirmed(attempt, work.slice(-1), from) : undefined
+      return { title: `Test ${i + 1}: the lab repeats the trigger`, from, to, repair: proof }
     }),
   ]
 }
@@ -129,8 +127,10 @@ function runsAgain({ history, to }: Attempt, { target, ms }: LineOf<'fault'>): R
 }
 
 /** The time at which each of these tasks had passed. */
-function confirmed(attempt: Attempt, tasks: readonly string[]): Repair | undefined {
-  const passes = linesOf(attempt, 'verdict').filter(({ status }) => status === 'pass')
+function confirmed(attempt: Attempt, tasks: readonly string[], sinceMs = 0): Repair | undefined {
+  const passes = linesOf(attempt, 'verdict').filter(
+    ({ status, ms }) => status === 'pass' && ms >= sinceMs,
+  )
   const ms = Math.max(...tasks.map((id) => passes.find(({ task }) => task === id)?.ms ?? Infinity))
   return Number.isFinite(ms) ? { ms, how: 'the lab’s check confirmed it' } : undefined
 }

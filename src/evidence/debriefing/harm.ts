@@ -68,5 +68,5 @@ export function servedIn(attempt: Attempt, all: readonly Work[], window: Interva
     return Math.max(latest, to, good?.from ?? Infinity)
   }, window.from)
   if (ms >= window.to) return { state: 'not-served' }
-  return { state: 'served', afterMs: attempt.elapsed({ from: window.from, to: ms }) }
+  return { state: 'served', ms, afterMs: attempt.elapsed({ from: window.from, to: ms }) }
 }

@@ -2,6 +2,7 @@
  * The debriefing of an incident, of drills or of a game day, computed from the evidence alone. Pure: both the page and
  * `halab debrief` use it.
  */
+export type { Block } from './blocks.ts'
 export { type DebriefedRun, debrief } from './debrief.ts'
 export { postMortem } from './markdown.ts'
-export { type Block, reportOf } from './report.ts'
+export { reportOf } from './report.ts'

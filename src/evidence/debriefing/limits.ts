@@ -44,4 +44,11 @@ export const ROLLOUT_MS = 60_000
 /** If the wall clock jumps by more than this, the computer was asleep. */
 export const SLEPT_MS = 1_000
 /** The longest table of a report. A script that deletes Pods in a loop would fill hundreds of pages. */
-export const TABLE_ROWS = 100
+export const TABLE_ROWS = 200
+/** A longer command is cut in a table, and in the story. */
+export const COMMAND_CHARS = 400
+export const STORY_COMMAND_CHARS = 160
+/** The most steps that one line of the story retells. */
+export const STORY_STEPS = 4
+/** The picture of an incident has this many bars. In half an hour, one stands for 10 s. */
+export const CHART_SLICES = 180

@@ -1,6 +1,8 @@
 /** Writes a debriefing as a post-mortem in Markdown: the facts, and headings for what only people can write. */
+import { type Block, heading, text } from './blocks.ts'
 import type { Debriefing } from './facts.ts'
-import { type Block, heading, reportOf, text } from './report.ts'
+import { reportOf } from './report.ts'
+import { textChart } from './text-chart.ts'
 
 const TO_WRITE: readonly (readonly [title: string, question: string])[] = [
   ['Summary', 'What happened, in three sentences for somebody who was not there?'],
@@ -13,9 +15,11 @@ const TO_WRITE: readonly (readonly [title: string, question: string])[] = [
 
 /** Times of day are in `timeZone`, by default that of this computer. */
 export function postMortem(debriefing: Debriefing, timeZone?: string): string {
+  // The story of an incident already has its summary and its cause.
+  const open = debriefing.incident ? TO_WRITE.slice(2) : TO_WRITE
   const blocks = [
     ...reportOf(debriefing, timeZone),
-    ...TO_WRITE.flatMap(([title, question]) => [heading(1, title), text(`To write: ${question}`)]),
+    ...open.flatMap(([title, question]) => [heading(1, title), text(`To write: ${question}`)]),
   ]
   return (
     [`# Post-mortem: ${escaped(debriefing.title)}`, ...blocks.map(markdownOf)].join('\n\n') + '\n'
@@ -30,19 +34,38 @@ function markdownOf(block: Block): string {
       return escaped(block.text)
     case 'list':
       return block.items.map((item) => `- ${escaped(item)}`).join('\n')
+    case 'terms':
+      return block.items.map(([term, words]) => `- **${term}.** ${escaped(words)}`).join('\n')
+    case 'chart':
+      return `\`\`\`text\n${textChart(block.chart, block.from, block.to)}\n\`\`\`\n\n${escaped(block.text)}`
     case 'table':
-      return tableOf([block.head, ...block.rows].map((row) => row.map(escaped)))
+      return tableOf([block.head, ...block.rows].map((row) => row.map(cellOf)))
   }
 }
 
+/** One long command must not widen all rows of its table. */
+const WIDEST = 90
+
 /** The columns are aligned, so that the table is readable in a terminal, too. */
 function tableOf([head = [], ...rows]: readonly (readonly string[])[]): string {
-  const widths = head.map((_, i) => Math.max(...[head, ...rows].map((row) => row[i]?.length ?? 0)))
+  const widths = head.map((_, i) =>
+    Math.min(WIDEST, Math.max(...[head, ...rows].map((row) => row[i]?.length ?? 0))),
+  )
   return [head, widths.map((width) => '-'.repeat(width)), ...rows]
     .map((row) => `| ${row.map((cell, i) => cell.padEnd(widths[i] ?? 0)).join(' | ')} |`)
     .join('\n')
 }
 
-/** Names and notes come from the lab, and must stay text in a Markdown viewer and in a terminal. */
+/** Names, notes and commands come from the lab, and must stay text in a Markdown viewer and in a terminal. */
 const escaped = (words: string): string =>
-  words.replace(/\p{Cc}/gu, ' ').replace(/[\\`*_[\]<>|~&#$]/g, '\\$&')
+  words
+    .replace(/\p{Cc}/gu, ' ')
+    .replace(/(?<!`)`[^`]+`(?!`)|[\\`*_[\]<>|~&#$]/g, (found) =>
+      found.length > 1 ? found : `\\${found}`,
+    )
+
+/** In a table, a bar ends the cell even inside code. */
+const cellOf = (words: string): string =>
+  escaped(words).replace(/(\\*)\|/g, (all, slashes: string) =>
+    slashes.length % 2 ? all : `${slashes}\\|`,
+  )

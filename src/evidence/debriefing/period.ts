@@ -1,8 +1,9 @@
 /** Describes a part of an attempt: its losses, its events in order, and its gaps. */
 import { type Interval, intersection, lengthOf, union } from '../../grading/interval.ts'
 import { duration } from '../../lib/duration.ts'
+import { isHidden } from '../../wire/evidence.ts'
 import { type Attempt, isIn, linesOf } from './attempt.ts'
-import type { Change } from './change.ts'
+import { type Change, changeWords } from './change.ts'
 import type { Event, Gap, Period, Setback } from './facts.ts'
 import { interruptionsOf, lossesOf } from './harm.ts'
 import { GAP_MS } from './limits.ts'
@@ -28,18 +29,20 @@ export const STATES = { failed: 'Failure', slow: 'Slowness' } as const
 
 function eventsIn({ attempt, work, changes, setbacks }: Findings, window: Interval): Event[] {
   const made = changes.map((change) => {
-    const { ms, by, seat, what, subject, line } = change
+    const { ms, by, seat, line } = change
     const followedBy = setbacks.get(change)
     return {
       ms,
       by,
-      text: `${what}: ${subject}`,
+      text: changeWords(change),
       line,
       ...(seat && { seat }),
       ...(followedBy && { followedBy }),
     }
   })
-  const notes = linesOf(attempt, 'note').map(({ ms, text, n }) => ({ ms, by: null, text, line: n }))
+  const notes = linesOf(attempt, 'note')
+    .filter((note) => !isHidden(note))
+    .map(({ ms, text, n }) => ({ ms, by: null, text, line: n }))
   const interruptions = interruptionsOf(work, window).map((each) => {
     const { from, state, forMs } = each
     const length = duration(forMs)

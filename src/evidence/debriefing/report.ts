@@ -1,31 +1,15 @@
 /** Puts a debriefing into words, as blocks of plain text that the page and the Markdown file both show. */
 import { duration } from '../../lib/duration.ts'
-import { counted } from '../../lib/words.ts'
 import { type Members, whoOfTeam } from '../../wire/seats.ts'
+import { type Block, type Clock, heading, list, table, text } from './blocks.ts'
 import type { Author, Debriefing, Event, Gap, Loss, Outage, Period, Served } from './facts.ts'
-import { TABLE_ROWS } from './limits.ts'
+import { incidentBlocks } from './incident/report.ts'
 import { STATES } from './period.ts'
-
-export type Block =
-  /** Level 1 is the first level below the title. */
-  | { readonly kind: 'heading'; readonly level: 1 | 2; readonly text: string }
-  | { readonly kind: 'text'; readonly text: string }
-  | { readonly kind: 'list'; readonly items: readonly string[] }
-  | {
-      readonly kind: 'table'
-      readonly head: readonly string[]
-      readonly rows: readonly (readonly string[])[]
-    }
-
-type Clock = (iso: string) => string
-
-export const heading = (level: 1 | 2, text: string): Block => ({ kind: 'heading', level, text })
-export const text = (words: string): Block => ({ kind: 'text', text: words })
 
 const AUTHORS: Readonly<Record<Author, string>> = {
   learner: 'you',
-  unknown: 'not recorded',
-  'probably-lab': 'probably the lab',
+  unknown: 'observed',
+  'probably-lab': 'observed while the lab acted',
   lab: 'the lab',
   instructor: 'an instructor',
 }
@@ -35,11 +19,12 @@ const UNSERVED: Readonly<Record<Exclude<Served['state'], 'served'>, string>> = {
   'not-observed': 'not observed',
 }
 const LIMITS = [
-  'Commands, edits of files and most kinds of API objects are not recorded, so your first change may have been earlier.',
-  'For API objects and most processes, the evidence does not say who made a change. A controller may have made it.',
-  '“Was followed by” shows an order in time, and does not prove a cause.',
-  'Users count as served from the end of their last interruption. Failures of less than 1 s and slowness of less than 5 s count as losses, but not as interruptions.',
+  'Commands are read from the screen at a shell’s prompt. What is typed into a program, such as an editor or a password prompt, is not recorded, and neither is the content of files.',
+  'You, your team, anyone to whom you show the lab, the server’s operator, and anyone who gets this file or the recording can read the commands.',
+  'An observed change may come from a controller. The evidence shows the order of events, and does not prove a cause.',
 ]
+const SERVED =
+  'Users count as served from the end of their last interruption. Failures of less than 1 s and slowness of less than 5 s count as losses, but not as interruptions.'
 
 /** Times of day are in `timeZone`, by default that of this computer. */
 export function reportOf(debriefing: Debriefing, timeZone?: string): Block[] {
@@ -49,12 +34,22 @@ export function reportOf(debriefing: Debriefing, timeZone?: string): Block[] {
   const times = new Intl.DateTimeFormat('en-GB', { timeZone, timeStyle: 'medium' })
   const day = new Date(startedAt).toLocaleDateString('en-GB', { timeZone, dateStyle: 'long' })
   const clock: Clock = (iso) => times.format(new Date(iso))
-  const { members } = debriefing
+  const { members, incident } = debriefing
+  const run = text(
+    `Run ${name} of the lab ${lab}, started on ${day}. Times are in the zone ${times.resolvedOptions().timeZone}, and durations do not include pauses.`,
+  )
+  if (incident) {
+    const gaps = [...outages, outside].flatMap((period) => period.gaps)
+    return [
+      ...incidentBlocks(incident, clock, (moment) => authorOf(moment, members)),
+      heading(1, 'About this record'),
+      run,
+      ...list([...gapWords(gaps, clock), ...LIMITS]),
+    ]
+  }
   const rest = periodBlocks(outside, clock, members)
   return [
-    text(
-      `Run ${name} of the lab ${lab}, started on ${day}. Times are in the zone ${times.resolvedOptions().timeZone}, and durations do not include pauses.`,
-    ),
+    run,
     ...(withheld
       ? [
           text(
@@ -69,8 +64,8 @@ export function reportOf(debriefing: Debriefing, timeZone?: string): Block[] {
       : []),
     ...outages.flatMap((outage) => outageBlocks(outage, clock, members)),
     ...(rest.length > 0 ? [heading(1, 'Outside the lab’s failures'), ...rest] : []),
-    heading(1, 'What the evidence cannot show'),
-    ...list(LIMITS),
+    heading(1, 'About this record'),
+    ...list([...LIMITS, SERVED]),
   ]
 }
 
@@ -109,19 +104,20 @@ function outageBlocks(outage: Outage, clock: Clock, members: Members): Block[] {
   ]
 }
 
+const authorOf = ({ by, seat }: Pick<Event, 'by' | 'seat'>, members: Members): string =>
+  (by === 'learner' ? whoOfTeam(seat, members) : undefined) ?? (by ? AUTHORS[by] : '')
+
 /** Sections without content are left out. */
 function periodBlocks({ losses, events, gaps }: Period, clock: Clock, members: Members): Block[] {
   const section = (title: string, blocks: readonly Block[]): Block[] =>
     blocks.length > 0 ? [heading(2, title), ...blocks] : []
-  const authorOf = ({ by, seat }: Event): string =>
-    (by === 'learner' ? whoOfTeam(seat, members) : undefined) ?? (by ? AUTHORS[by] : '')
-  const rows = events.map((event) => [clock(event.at), event.text, authorOf(event)])
+  const rows = events.map((event) => [clock(event.at), event.text, authorOf(event, members)])
   return [
     ...section(
       'What users lost',
       table(['Work', 'Failed for', 'Slow for', 'Not observed for'], losses.map(lossRow)),
     ),
-    ...section('What happened', table(['Time', 'Event', 'Done by'], rows)),
+    ...section('What happened', table(['Time', 'Event', 'Source'], rows)),
     ...section(
       'What may have made it worse',
       list(events.flatMap((event) => setbackWords(event, clock))),
@@ -158,23 +154,4 @@ function gapWords(gaps: readonly Gap[], clock: Clock): string[] {
       ? `${when} the lab was paused.`
       : `${when} the recorder could not observe: ${what.join(', ')}.`,
   )
-}
-
-function table(head: readonly string[], rows: readonly (readonly string[])[]): Block[] {
-  return rows.length === 0
-    ? []
-    : [{ kind: 'table', head, rows: rows.slice(0, TABLE_ROWS) }, ...leftOut(rows)]
-}
-
-function list(items: readonly string[]): Block[] {
-  return items.length === 0
-    ? []
-    : [{ kind: 'list', items: items.slice(0, TABLE_ROWS) }, ...leftOut(items)]
-}
-
-function leftOut({ length }: readonly unknown[]): Block[] {
-  const more = length - TABLE_ROWS
-  return more > 0
-    ? [text(`halab debrief --json has ${counted(more, 'more entry', 'more entries')}.`)]
-    : []
 }

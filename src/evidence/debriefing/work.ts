@@ -9,6 +9,8 @@ import { UNWRITTEN_MS } from './limits.ts'
 export interface Work {
   /** Begins with a small letter. */
   readonly name: string
+  /** The recorder's source, such as `app/shop`. */
+  readonly source: string
   /** False for work whose loss users do not notice at once. */
   readonly servesUsers: boolean
   readonly good: readonly Interval[]
@@ -55,6 +57,7 @@ function probedWork(
   const to = attempt.to - lastMs <= UNWRITTEN_MS ? lastMs : attempt.to
   return {
     name,
+    source,
     servesUsers: true,
     good: good.holding,
     slow: probed(samples, gaps, ({ late }) => late).holding,
@@ -77,6 +80,7 @@ function ledWork(attempt: Attempt, name: string, component: string): Work[] {
   return [
     {
       name,
+      source: 'leases',
       servesUsers: false,
       good: led.holding,
       slow: [],

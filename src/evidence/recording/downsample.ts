@@ -26,6 +26,8 @@ export function downsampled(lines: readonly Evidence[]): Evidence[] {
       }
       case 'command':
       case 'autoscaler':
+      case 'typed':
+      case 'file':
         return false
       default:
         return true

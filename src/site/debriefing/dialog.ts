@@ -13,6 +13,7 @@ import { button, coded, el } from '../elements/dom.ts'
 import { download } from '../elements/download.ts'
 import { errorBlock } from '../elements/error-block.ts'
 import { labState } from '../lab-state/store.ts'
+import { chartOf } from './chart.ts'
 
 adoptStyles(style)
 
@@ -75,6 +76,15 @@ function elementOf(block: Block): HTMLElement {
       return el('p', {}, ...coded(block.text))
     case 'list':
       return el('ul', {}, ...block.items.map((item) => el('li', {}, ...coded(item))))
+    case 'terms': {
+      const pairs = block.items.map(([term, words]) => [
+        el('dt', {}, term),
+        el('dd', {}, ...coded(words)),
+      ])
+      return el('dl', {}, ...pairs.flat())
+    }
+    case 'chart':
+      return chartOf(block)
     case 'table': {
       const head = el('tr', {}, ...block.head.map((cell) => el('th', { scope: 'col' }, cell)))
       const rows = block.rows.map(([first, ...cells]) =>

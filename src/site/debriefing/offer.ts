@@ -1,5 +1,5 @@
 /** The buttons that open a debriefing: beside a running lab, and in a replay. */
-import { exerciseOf } from '../../evidence/debriefing/exercise.ts'
+import { exerciseOf, isStory } from '../../evidence/debriefing/exercise.ts'
 import type { DebriefedRun } from '../../evidence/debriefing/index.ts'
 import type { Evidence } from '../../wire/evidence.ts'
 import { button } from '../elements/dom.ts'
@@ -10,7 +10,7 @@ import { type LabState, labState } from '../lab-state/store.ts'
 /** Null if the run's lab has no debriefing. */
 export function replayDebriefing(run: DebriefedRun): HTMLElement | null {
   const { lab, module, title } = run.head
-  if (!exerciseOf(lab, module)) return null
+  if (!exerciseOf(lab, module, run.lines.find(isStory))) return null
   return button('Debriefing', 'btn', () => open(title, () => Promise.resolve(run)))
 }
 
@@ -35,7 +35,7 @@ export function liveDebriefing(): readonly [HTMLElement, (state: LabState) => vo
 /** Undefined unless the running lab has a debriefing. */
 function headOf({ run, labs }: LabState): DebriefedRun['head'] | undefined {
   const lab = labs.find(({ id }) => id === run?.lab)
-  if (!run || !lab || !exerciseOf(lab.id, lab.module)) return undefined
+  if (!run || !lab || !exerciseOf(lab.id, lab.module, lab.pager)) return undefined
   const { id, module, title, tasks } = lab
   return { name: run.name, startedAt: run.startedAt, lab: id, module, title, tasks }
 }

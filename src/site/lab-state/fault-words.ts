@@ -1,5 +1,5 @@
 /** Words for faults: in menus, on the timeline, and in sentences. */
-import type { Actor, FaultObservation, SeenFault } from '../../wire/evidence.ts'
+import type { Actor, FaultObservation } from '../../wire/evidence.ts'
 import {
   type Degradation,
   FAULT_KINDS,
@@ -9,15 +9,9 @@ import {
   FAULTS,
   REPAIRS,
 } from '../../wire/faults.ts'
+import { seenEffect } from '../../wire/seen-faults.ts'
 import { type Members, whoOfTeam } from '../../wire/seats.ts'
 import { learnerLabel } from './whose-lab.ts'
-
-/** Effects of faults that somebody caused by hand on a node, as the recorder observed them there. */
-const SEEN: Readonly<Record<SeenFault, Readonly<Record<FaultObservation['phase'], string>>>> = {
-  stopped: { begin: 'is stopped', end: 'is running again' },
-  'no-route': { begin: 'has no route to other nodes', end: 'has a route to other nodes again' },
-  'no-answer': { begin: 'gets no answer from', end: 'gets answers again from' },
-}
 
 /** The text of a menu item, with the amount that the item injects: `Add latency (100 ms)`. */
 export function faultLabel(fault: FaultName): string {
@@ -44,9 +38,7 @@ function details(fault: FaultName, { amount, from, oneWay }: FaultOptions): stri
 
 /** Says what happened to the target of a fault, for example `lost power`. */
 export function faultEffect(line: FaultObservation): string {
-  const { phase, seen, from = [] } = line
-  if (!seen) return wordsOf(line).effect + details(line.fault, line)
-  return [SEEN[seen][phase], from.join(', ')].filter(Boolean).join(' ')
+  return line.seen ? seenEffect(line.seen, line) : wordsOf(line).effect + details(line.fault, line)
 }
 
 /** Describes a fault for a mark on the timeline, for example `you: power off cp-1`. */
