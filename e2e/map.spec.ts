@@ -259,11 +259,11 @@ test('a covered lab shows its sentence instead of the map and the timeline, and 
   note('cp-1 loses power')
   await expect(page.getByText('Find out what has failed.')).toBeVisible()
   await expect(page.locator('lab-map')).toBeHidden()
-  await expect(page.locator('lab-timeline')).toHaveCSS('opacity', '0')
+  await expect(page.locator('lab-timeline')).toBeHidden()
   await expectAccessible(page)
   agent.cover()
   await expect(page.locator('lab-map')).toBeVisible()
-  await expect(page.locator('lab-timeline')).toHaveCSS('opacity', '1')
+  await expect(page.locator('lab-timeline')).toBeVisible()
   await expect(page.locator('.news')).toHaveText('The drill begins')
   // Ignore the errors that the browser has logged for requests that only a real lab answers.
   complaints.splice(0)

@@ -1,7 +1,7 @@
 /** The dock's first line: the lab's name, its state, and the actions on the whole lab. */
 import { duration } from '../../lib/duration.ts'
 import { button, el, setAttributes, setText } from '../elements/dom.ts'
-import type { RunSummary } from '../../wire/lab.ts'
+import { type RunSummary, hasOpened } from '../../wire/lab.ts'
 import {
   type LabState,
   installationOf,
@@ -97,6 +97,7 @@ function stateWords(state: LabState): string {
     case 'ready':
       return woken === null ? readyWords(run, map) : `running again: ${alone(woken)}`
     case 'usable':
+      if (!hasOpened(run)) return 'being set up…'
       return `usable${inTime(run.ms.usable, map)}, and still being set up…`
     case 'booting':
       return 'starting…'

@@ -1,6 +1,6 @@
 /** The lower part of a running lab: tabs for tasks and terminals or, until the lab is usable, its boot steps. */
 import type { TerminalSummary } from '../../wire/agent-api.ts'
-import { PLAYGROUND } from '../../wire/lab.ts'
+import { hasOpened, PLAYGROUND } from '../../wire/lab.ts'
 import { closeTerminal } from '../lab-state/actions.ts'
 import { attempt } from '../lab-state/attempt.ts'
 import { bootSteps, renderBootSteps } from './boot-steps.ts'
@@ -12,6 +12,7 @@ import { type MenuItem, openMenu } from '../elements/menu.ts'
 import { newTerminal } from '../terminal/new-terminal.ts'
 import { OPEN_TERMINAL, type OpenTerminalRequest } from '../lab-state/open-terminal.ts'
 import { SplitPane } from './split-pane.ts'
+import { testBar } from './test-bar.ts'
 import { renameTab } from '../elements/rename-tab.ts'
 import { type LabState, labState, subscribe, update } from '../lab-state/store.ts'
 import { taskList } from '../tasks/task-list.ts'
@@ -55,6 +56,7 @@ class LabPanels extends HTMLElement {
     this.#keyBar = keyBar(() => this.#frontPane, signal)
     if (hasTasks(labState())) this.#addTasks(this.#halves, signal)
     this.replaceChildren(
+      testBar(signal),
       labDone(this, signal),
       this.#find.element,
       this.#halves.element,
@@ -88,7 +90,8 @@ class LabPanels extends HTMLElement {
 
   #render(state: LabState) {
     const { run, results, terminals } = state
-    const usable = run?.state === 'usable' || run?.state === 'ready' || run?.state === 'paused'
+    const usable =
+      run !== null && ['usable', 'ready', 'paused'].includes(run.state) && hasOpened(run)
     const waited = this.#boot.contains(document.activeElement)
     setAttributes(this, { 'data-scene': usable ? 'usable' : 'boot' })
     if (usable && waited) this.#halves?.tab(this.#halves.front)?.focus()

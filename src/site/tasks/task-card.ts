@@ -95,7 +95,7 @@ export class TaskCard {
     setWords(this.#why, verdictWords(result))
     this.#why.hidden = !result?.message
     this.#evidence = result?.evidence ?? []
-    this.#rests.hidden = this.#evidence.length === 0
+    this.#rests.hidden = this.#evidence.length === 0 || run?.covered !== undefined
     const open = live && status !== 'pass'
     this.#check.hidden = !open || summary?.kind === 'question'
     if (run !== null && summary?.kind === 'question' && !this.#answerRequested)

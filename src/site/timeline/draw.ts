@@ -57,6 +57,10 @@ export function draw(context: CanvasRenderingContext2D, scene: Scene): void {
       const box = boxOf(from, Math.min(to, timeline.seen), view, place)
       if (box) fillHatched(context, box.x, y, box.width, laneHeight(lane) - 8, theme)
     }
+    for (const { from, to } of timeline.boots) {
+      const box = boxOf(from, Math.min(to, view.to), view, place)
+      if (box) drawBoot(context, { ...box, y, height: laneHeight(lane) - 8 }, theme)
+    }
     context.restore()
     y += laneHeight(lane)
   }
@@ -143,6 +147,22 @@ function drawBar(context: CanvasRenderingContext2D, lane: Lane, y: number, frame
     context.fillStyle = words
     context.fillText(label, at, y + BAR_PX / 2 + (span.tone === 'slow' ? -1.5 : 0.5))
   })
+}
+
+/** Covers a lane for the time in which the lab was starting. */
+function drawBoot(
+  context: CanvasRenderingContext2D,
+  { x, y, width, height }: Readonly<Record<'x' | 'y' | 'width' | 'height', number>>,
+  theme: Theme,
+): void {
+  context.clearRect(x, y - 1, width, height + 2)
+  context.fillStyle = theme('soft')
+  round(context, x, y, width, height)
+  context.fill()
+  context.font = FONT
+  context.fillStyle = theme('mute')
+  if (context.measureText('starting').width + 16 < width)
+    context.fillText('starting', x + 8, y + height / 2)
 }
 
 function drawStripes(context: CanvasRenderingContext2D, lane: Lane, y: number, frame: Frame): void {

@@ -513,3 +513,15 @@ it('the marks of a team’s lab name the member, or else the team', () => {
     'reset by Ann',
   ])
 })
+
+it('says that the lab is starting, where a boot would look like an outage', () => {
+  const { timeline, at } = lab()
+  at(1000, { kind: 'lab', state: 'resetting' })
+  at(2000, { kind: 'lab', state: 'booting' })
+  at(5000, write(false, 2000, 5000))
+  at(6000, { kind: 'lab', state: 'usable' })
+  at(9000, { kind: 'lab', state: 'ready' })
+  expect(timeline.boots).toEqual([{ from: 2000, to: 9000 }])
+  expect(readout(timeline, 4000)).toMatch(/· the lab is starting$/)
+  expect(readout(timeline, 9000)).not.toContain('starting')
+})

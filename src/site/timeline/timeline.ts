@@ -12,6 +12,7 @@ import type {
   GapObservation,
   ProcessObservation,
 } from '../../wire/evidence.ts'
+import { isHidden } from '../../wire/evidence.ts'
 import { type Members, whoOfTeam } from '../../wire/seats.ts'
 import { faultMark } from '../lab-state/fault-words.ts'
 import { EtcdViews } from './etcd-views.ts'
@@ -35,6 +36,7 @@ export class Timeline {
   readonly #lanes = new LaneRows()
   readonly #marks: Mark[] = []
   readonly #gaps: { source: string; from: number; to: number }[] = []
+  readonly #boots: { from: number; to: number }[] = []
   readonly #leases = new LeaseLanes(this.#lanes)
   readonly #members = new EtcdViews()
   /** The balancers that have the endpoint's address, in the order in which they took it. */
@@ -90,6 +92,11 @@ export class Timeline {
 
   get marks(): readonly Mark[] {
     return this.#marks
+  }
+
+  /** The times in which the lab was starting. What fails then is no outage, so the lanes are not drawn. */
+  get boots(): readonly Gap[] {
+    return this.#boots
   }
 
   /** The time of every change, in no particular order. */
@@ -150,6 +157,7 @@ export class Timeline {
         return
       }
       case 'note':
+        if (isHidden(line)) return
         this.#marks.push({
           ms: line.ms,
           kind: 'note',
@@ -170,8 +178,10 @@ export class Timeline {
       case 'command':
       case 'edit':
       case 'endpoints':
+      case 'file':
       case 'members':
       case 'pod':
+      case 'typed':
       case 'webhook':
         return
     }
@@ -187,6 +197,9 @@ export class Timeline {
   #lab({ state, stage, ms, n, by, seat }: Extract<Evidence, { kind: 'lab' }>): void {
     this.#live = state !== 'paused' && state !== 'resetting' && state !== 'ended'
     this.#over = state === 'ended' || state === 'resetting'
+    const boot = this.#boots.find(({ to }) => to === Infinity)
+    if (state !== 'booting' && state !== 'usable' && boot) boot.to = ms
+    else if (state === 'booting' && !boot) this.#boots.push({ from: ms, to: Infinity })
     if (stage !== undefined) return
     if (state === 'ready' && this.#kept) {
       this.#begins = ms

@@ -18,6 +18,8 @@ import { clockTime } from './view.ts'
  * Describes the state of all lanes at the time `ms`: `14:02:19.4 · writes via lb: ok · scheduler: no holder for 3.2 s`.
  */
 export function readout(timeline: Timeline, ms: number): string {
+  if (timeline.boots.some(({ from, to }) => from <= ms && ms < to))
+    return `${clockTime(ms, timeline.startedAt, true)} · the lab is starting`
   const lanes = timeline.lanes.map((lane) => `${lane.title}: ${laneWords(timeline, lane, ms)}`)
   return [clockTime(ms, timeline.startedAt, true), ...lanes].join(' · ')
 }
