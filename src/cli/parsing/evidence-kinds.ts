@@ -27,5 +27,7 @@ const KINDS: Record<EvidenceKind, true> = {
   note: true,
   director: true,
   edit: true,
+  typed: true,
+  file: true,
 }
 export const EVIDENCE_KINDS = Object.keys(KINDS)

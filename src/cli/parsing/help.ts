@@ -20,6 +20,7 @@ export const ARGUMENTS: Readonly<Record<string, string>> = {
   'restore file': 'file that `halab backup` has written, or - for standard input',
   lab: 'id of a lab; `halab labs` lists them',
   work: 'a script, a manifest, a recording, or a folder or zip file with one or many submissions',
+  'new incident id': 'id of the new incident: lower-case letters, digits and dashes',
   'new lab id': 'id of the new lab: lower-case letters, digits and dashes',
   labs: 'ids of labs; by default all that run on the engine',
   lessons:

@@ -126,8 +126,8 @@ const WRONG_ANSWER = `\
 lab answer phase Running || true
 `
 
-const FENCE = '```'
-const TASK_IMPORT = "import Task from '../../src/site/components/Task.astro'\n\n"
+export const FENCE = '```'
+export const TASK_IMPORT = "import Task from '../../src/site/components/Task.astro'\n\n"
 
 const lesson = ({ id, inCheckout }: NewLab) => `\
 ---

@@ -6,6 +6,7 @@ import { HalabError } from '../../lib/errors.ts'
 import { extendsHalab, takenByHalab } from '../../grading/labs/extension.ts'
 import { KIT_FILE } from '../../grading/labs/kit-import.ts'
 import { checkoutDir } from '../../lib/paths.ts'
+import { incidentFiles } from './incident-template.ts'
 import { labFiles } from './lab-template.ts'
 import { NAME, NAME_RULE } from './limits.ts'
 import { titleOf } from './title.ts'
@@ -16,6 +17,8 @@ export interface LabRequest {
   readonly course: string
   /** Folder of the lesson in `content/`. */
   readonly module: string
+  /** Default: `lab`. */
+  readonly template?: 'lab' | 'incident'
 }
 
 export interface CreatedLab {
@@ -26,12 +29,12 @@ export interface CreatedLab {
 }
 
 /** Never replaces a file. Throws `usage` and `lab-exists` before anything is written, and `bad-file`. */
-export async function createLab({ id, course, module }: LabRequest): Promise<CreatedLab> {
+export async function createLab({ id, course, module, template }: LabRequest): Promise<CreatedLab> {
   mustBeName(id, 'lab')
   mustBeName(module, 'module')
   const root = existsSync(course) ? realpathSync(course) : resolve(course)
   const inCheckout = root === checkoutDir
-  const ofLab = labFiles({ id, module, inCheckout })
+  const ofLab = (template === 'incident' ? incidentFiles : labFiles)({ id, module, inCheckout })
   const isThere = (path: string) => existsSync(join(root, path))
   const taken = [`labs/${id}`, ...Object.keys(ofLab)].find(isThere)
   if (taken !== undefined)

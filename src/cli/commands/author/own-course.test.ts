@@ -32,6 +32,16 @@ test('a new lab has no mistake, even in a project of CommonJS modules', async ()
   expect(await readdir(join(course, 'labs/my-lab/wrong'))).toHaveLength(3)
 })
 
+test('a new incident has five files and no mistake, and says which part is missing', async () => {
+  expect(await halab('new', 'incident', 'outage')).toMatchObject({ exitCode: 0 })
+  const check = () => halab('labs', '--course', '.', '--strict')
+  expect(await check()).toMatchObject({ exitCode: 0, stderr: '' })
+  const files = await readdir(course, { recursive: true })
+  expect(files.filter((file) => /outage.*\.(ts|sh|mdx)$/.test(file))).toHaveLength(5)
+  await change('labs/outage/lab.ts', '  alert:', '  // alert:')
+  expect((await check()).stderr).toContain('an incident needs alert: { name, summary }')
+})
+
 test('the example has no mistake', async () => {
   const example = join(checkoutDir, 'examples/team-course')
   expect(await halab('labs', '--course', example, '--strict')).toMatchObject({

@@ -18,6 +18,25 @@ Examples:
   halab new lab my-lab --course my-course    create the course my-course with its first lab
   halab serve --course my-course             open it in a browser`
 
+const NEW_INCIDENT_HELP = `
+The incident works as it is, and passes the gate. Change it into your own, one part at a time.
+Manual: ${manualPage('incidents')}
+Example:
+  halab new incident last-month --course my-course`
+
+const TEMPLATES = [
+  {
+    template: 'lab',
+    summary: 'create a lab with its grader, solution, wrong attempts and lesson',
+    help: NEW_LAB_HELP,
+  },
+  {
+    template: 'incident',
+    summary: 'create an incident with its alert, hidden story, test and lesson',
+    help: NEW_INCIDENT_HELP,
+  },
+] as const
+
 interface VerifyWords extends ForCourse {
   readonly engine?: EngineName
   readonly repeat?: number
@@ -42,14 +61,15 @@ interface LessonsWords extends ForCourse {
 
 export function addAuthorCommands(command: AddCommand, io: Io, end: End): void {
   const parent = command('new', 'create a lab of your own').helpCommand(...HELP_COMMAND)
-  adderTo(parent)('lab <id>', 'create a lab with its grader, solution, wrong attempts and lesson')
-    .option('--course <dir>', 'folder of the course; it is created if necessary', '.')
-    .option('--module <module>', 'folder of the lesson in content/', 'start')
-    .addHelpText('after', NEW_LAB_HELP)
-    .action(async (id: string, { course, module }: Omit<LabRequest, 'id'>) => {
-      const { newLab } = await import('./new-lab.ts')
-      end(await newLab({ id, course, module }, io))
-    })
+  for (const { template, summary, help } of TEMPLATES)
+    adderTo(parent)(`${template} <id>`, summary)
+      .option('--course <dir>', 'folder of the course; it is created if necessary', '.')
+      .option('--module <module>', 'folder of the lesson in content/', 'start')
+      .addHelpText('after', help)
+      .action(async (id: string, { course, module }: Omit<LabRequest, 'id'>) => {
+        const { newLab } = await import('./new-lab.ts')
+        end(await newLab({ id, course, module, template }, io))
+      })
   command(
     'verify [labs...]',
     'check that solutions pass, and that untouched labs and wrong attempts fail',

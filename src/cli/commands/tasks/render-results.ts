@@ -1,6 +1,7 @@
 import type { Results, TaskResult, TaskStatus } from '../../../wire/results.ts'
 import { type Io, paint } from '../../output/io.ts'
 import { table } from '../../output/table.ts'
+import { wrapped } from '../../output/wrap.ts'
 
 export const MARKS: Record<TaskStatus, readonly ['green' | 'yellow' | 'red', string]> = {
   pass: ['green', '✓'],
@@ -31,5 +32,5 @@ function taskLines(task: TaskResult, io: Io): string {
       paint(io.stdout, colour, task.code),
     ],
   ])
-  return task.message ? `${head}\n   ${task.message}` : head
+  return task.message ? `${head}\n${wrapped(task.message, io.stdout, '   ')}` : head
 }

@@ -3,6 +3,7 @@ import type { AgentClient } from '../../../wire/agent-client.ts'
 import type { Hint, TaskResult } from '../../../wire/results.ts'
 import { EXIT } from '../../exit.ts'
 import { type Io, paint, print, printJson } from '../../output/io.ts'
+import { wrapped } from '../../output/wrap.ts'
 
 export async function hint(agent: AgentClient, task: string, io: Io): Promise<number> {
   const found = await agent.post<Hint>(`/v1/tasks/${encodeURIComponent(task)}/hint`)
@@ -21,8 +22,9 @@ export async function answer(
   const path = `/v1/tasks/${encodeURIComponent(task)}/answer`
   const result = await agent.post<TaskResult>(path, { value })
   const { later = result } = result
+  const said = result.withheld ? result.message : `${mark(later, io)} ${result.message}`
   if (io.json) printJson(io, result)
-  else print(io, result.withheld ? result.message : `${mark(later, io)} ${result.message}`)
+  else print(io, wrapped(said, io.stdout))
   if (result.withheld) return EXIT.done
   return { pass: EXIT.done, fail: EXIT.no, error: EXIT.failed }[later.status]
 }
