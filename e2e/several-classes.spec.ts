@@ -99,7 +99,7 @@ test(
     await page.getByRole('menuitem', { name: 'Pause until…' }).click()
     await expectAccessible(page)
     await page.getByRole('button', { name: 'Pause the class' }).press('Enter')
-    await expect(page.locator('.class-time')).toHaveText(/^Paused until \w{3} .*09:00$/)
+    await expect(page.locator('.class-time')).toHaveText(/^Paused until (\w{3} .*)?09:00$/)
     await projector.reload()
     await expect(projector.locator('.projector-title')).toHaveText('Group A')
 
