@@ -71,7 +71,7 @@ function testPassed({ history }: GraderContext, { strikes, window }: TestRecord)
   if (lost) {
     return fail(
       'leader-lost',
-      `The test took ${worker} and all Pods of the webhook, and ${lost.component} on ${lost.holding.node} lost its Lease.`,
+      `The test took down ${worker} and all webhook Pods, and ${lost.component} on ${lost.holding.node} lost its Lease.`,
       lost.evidence,
     )
   }

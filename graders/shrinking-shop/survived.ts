@@ -39,7 +39,7 @@ function shrank(history: History, test: TestRecord): Verdict {
   return fail(
     'shop-shrank',
     victims.length > 0
-      ? `${team} released large Pods, and created the classes standard and urgent if they were missing. Then the new namespace ${rush} added Pods of the class urgent. The shop lost ${counted(victims.length, 'Pod')} to preemption. Protect it from every team.`
+      ? `${team} released large Pods, and created the classes standard and urgent if they were missing. Then the new namespace ${rush} added Pods with the PriorityClass urgent. The shop lost ${counted(victims.length, 'Pod')} to preemption. Protect it from every team.`
       : 'A page of the shop had too few ready Pods during the test, although none was preempted. Wait until the shop is stable.',
     victims.flatMap(({ evidence }) => evidence),
   )
@@ -55,9 +55,9 @@ function judgeFindings(test: TestRecord): Verdict {
   if (Number(test.findings['shopPriority']) >= SYSTEM_PRIORITY)
     return fail(
       'system-class',
-      'The shop kept its Pods, but it has a system class. A Pod of the class system-cluster-critical, such as cluster DNS, could no longer get room on a full worker. Give the shop a lower priority.',
+      'The shop kept its Pods, but it has a system class. A system-cluster-critical Pod, such as cluster DNS, could no longer get room on a full worker. Give the shop a lower priority.',
     )
   return pass(
-    `${team} released large Pods and got the free room. Then the new namespace ${rush} asked for Pods of the class urgent, and the shop kept its Pods.`,
+    `${team} released large Pods and got the free room. Then the new namespace ${rush} added Pods with the PriorityClass urgent, and the shop kept its Pods.`,
   )
 }

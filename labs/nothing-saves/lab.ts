@@ -40,7 +40,7 @@ export const lab = defineIncident({
   story(seed) {
     const { worker, configuration } = drawIncident(seed)
     return {
-      trigger: `${worker} hung. It ran one of the shop’s two Pods, and both Pods of an admission webhook.`,
+      trigger: `${worker} hung. It ran one of the shop’s two Pods, and both replicas of an admission webhook.`,
       rootCause: `The ValidatingWebhookConfiguration ${configuration} sent every write to that webhook, including Leases, Nodes and the webhook’s own Pods. The cluster could neither mark the worker as lost nor replace its Pods: a deadlock.`,
     }
   },

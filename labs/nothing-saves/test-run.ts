@@ -1,4 +1,4 @@
-/** One test: the other worker hangs, and all Pods of the webhook are lost with it. */
+/** One test: the other worker hangs, and all webhook Pods are lost with it. */
 import { type Director, type TestSpec, allStable, listed, unmet } from '../../src/grading/index.ts'
 import { CONTROL_PLANES, WORKERS, drawIncident } from './draw.ts'
 import { lostLeader, needsAndRule, recovery } from './health.ts'

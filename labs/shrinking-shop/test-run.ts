@@ -1,5 +1,5 @@
 /**
- * One test. The same release alone would prove nothing, because the cascade has given all Pods of the shop the default
+ * One test. The same release alone would prove nothing, because the cascade has given all the shop’s Pods the default
  * priority. So another team releases as much, and a new team follows with the highest class that teams may use.
  */
 import type { Director, TestSpec } from '../../src/grading/index.ts'
@@ -52,7 +52,7 @@ export const test: TestSpec = {
       newPods(team).some(({ node }) => node !== null),
     )
 
-    lab.strike(`The new ${rush.namespace} releases four large Pods of the class ${URGENT}`, {
+    lab.strike(`The new team ${rush.namespace} releases four large ${URGENT} Pods`, {
       team: rush.namespace,
     })
     await submit([namespaceObject(rush.namespace), teamDeployment(rush, memory, URGENT)])
@@ -88,5 +88,5 @@ async function remove(director: Director, app: App): Promise<void> {
   )
   const areGone = async () =>
     podsOf(director.history, app).every(({ deletedMs }) => deletedMs !== null)
-  await director.until('the Pods of the release to end', areGone, HANDLED_LIMIT_MS)
+  await director.until('the released Pods to end', areGone, HANDLED_LIMIT_MS)
 }
