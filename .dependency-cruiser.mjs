@@ -35,6 +35,8 @@ export const MAY_IMPORT = {
     'src/evidence/debriefing/index.ts',
     'src/evidence/debriefing/exercise.ts',
     'src/evidence/users',
+    // Figures show the timers and ports of the labs. Only the build reads this file.
+    'src/lab/blueprint/facts.ts',
     // The form of the design review judges a design without a lab, by the rules of that lab.
     'labs/design-review/rules/index.ts',
   ],

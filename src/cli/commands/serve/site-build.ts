@@ -27,9 +27,11 @@ const SOURCES = [
   'src/lib/nearest.ts',
   'src/evidence/recording',
   'src/site',
+  'src/lab/blueprint',
   'src/lab/terminal',
   'src/wire',
   'src/lib/words.ts',
+  'toolchain/versions.json',
 ]
 const ERROR_CHARS = 3000
 
