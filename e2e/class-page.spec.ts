@@ -307,10 +307,10 @@ test('an instructor opens a class, helps, watches with consent, and closes it', 
   await dialog.getByRole('button', { name: 'Close' }).click()
 
   await page.getByRole('button', { name: 'Lesson' }).click()
-  await dialog.getByLabel('Lesson').selectOption('Quorum')
+  await dialog.getByLabel('Lesson').selectOption('Quorum and Raft')
   await expect(dialog.locator('code')).toHaveText(['etcd/quorum', 'etcd-quorum'])
   await dialog.getByRole('button', { name: 'Offer this lesson' }).click()
-  await expect(page.locator('.class-lesson')).toHaveText('Quorum')
+  await expect(page.locator('.class-lesson')).toHaveText('Quorum and Raft')
   await page.getByRole('button', { name: 'Message' }).click()
   await dialog.getByLabel('Message').fill('Lunch at noon')
   await dialog.getByRole('button', { name: 'Send' }).click()

@@ -79,7 +79,10 @@ test('a terminal stays open when the page changes', async () => {
 
 test('a lab keeps running while another lesson is open', async () => {
   await page.getByRole('button', { name: 'Contents' }).click()
-  await page.locator('#starlight__sidebar').getByRole('link', { name: 'One acts' }).click()
+  await page
+    .locator('#starlight__sidebar')
+    .getByRole('link', { name: 'Leader election and Leases' })
+    .click()
   await expect(page.locator('.other-run')).toContainText('The lab tour-')
   await page.goBack()
   await expect(page.locator('.xterm')).toBeVisible()

@@ -11,7 +11,7 @@ const AFTER_KILL = { least: 12, most: 23 }
 const AFTER_TERM = { least: 0, most: 6 }
 const AWAY_MS = 10_000
 
-test('the lesson “Failover, measured” works with SIGKILL and SIGTERM of the real leader', async ({
+test('the lesson “Measuring leader failover” works with SIGKILL and SIGTERM of the real leader', async ({
   page,
   halab,
   complaints,

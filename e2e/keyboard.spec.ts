@@ -55,7 +55,7 @@ test('search finds a lesson, and works again after a page change', async ({ page
   await page.goto(await halab.link('/'))
   for (const [term, path, title] of [
     ['mirror Pod', '/start/welcome/', 'Welcome'],
-    ['serializable read', '/etcd/quorum/', 'Quorum'],
+    ['serializable read', '/etcd/quorum/', 'Quorum and Raft'],
   ] as const) {
     await page.keyboard.press('Control+k')
     await page.getByRole('searchbox').fill(term)

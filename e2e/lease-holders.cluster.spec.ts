@@ -6,7 +6,7 @@ import { expectPassed, task, type } from './support/lab.ts'
 const LEASE = 'kubectl -n kube-system get lease'
 const READY_MS = 180_000
 
-test('the lesson “One acts, the others wait” works with only a keyboard', async ({
+test('the lesson “Leader election and Leases” works with only a keyboard', async ({
   page,
   halab,
 }) => {
@@ -57,7 +57,7 @@ test('the lesson “One acts, the others wait” works with only a keyboard', as
 
   await enter(page, page.getByRole('button', { name: 'Contents' }))
   await expect(
-    page.locator('#starlight__sidebar').getByRole('link', { name: 'One acts' }),
+    page.locator('#starlight__sidebar').getByRole('link', { name: 'Leader election and Leases' }),
   ).toHaveAttribute('data-state', 'passed')
   await page.keyboard.press('Escape')
 

@@ -39,7 +39,7 @@ test('an instructor follows the agenda, and everybody sees the timer', async ({
   await expect(place).toContainText(/Now: Why high availability.*1\d min ahead/)
   await expect(page.locator('.class-lesson')).toHaveText('Why high availability')
   await expect(notes).toContainText('The second failure is the outage.')
-  await page.getByRole('button', { name: 'Quorum', exact: true }).press('Enter')
+  await page.getByRole('button', { name: 'Quorum and Raft', exact: true }).press('Enter')
   await expect(notes).toContainText('The answer names a follower.')
   await page.getByRole('button', { name: 'Go to Debriefing' }).press('Enter')
   await expect(place).toContainText('Now: Debriefing')
@@ -78,7 +78,7 @@ test('the added lesson is beside halab’s', { tag: '@all-pages' }, async ({ pag
   await expect(page.locator('h1')).toHaveText('Welcome')
   await expect(page.getByRole('button', { name: 'Run in workstation' }).first()).toBeVisible()
   const sidebar = page.locator('#starlight__sidebar')
-  for (const title of ['My lab', 'Quorum']) {
+  for (const title of ['My lab', 'Quorum and Raft']) {
     await page.getByRole('button', { name: 'Contents' }).click()
     await sidebar.getByRole('link', { name: title, exact: true }).click()
     await expect(page.locator('h1')).toHaveText(title)

@@ -81,9 +81,9 @@ test('the page shows which lessons are done, started and open, and where to cont
   // Welcome was opened last, but it is completed. So the page offers the lesson that was opened before it.
   await expect(page.locator('.resume h2')).toHaveText('Resume where I left off')
   await page.locator('.resume').getByRole('link', { name: 'Resume' }).click()
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Quorum')
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Quorum and Raft')
   await page.getByRole('link', { name: 'halab', exact: true }).click()
-  const resume = page.locator('main').getByRole('link', { name: 'Resume: Quorum' })
+  const resume = page.locator('main').getByRole('link', { name: 'Resume: Quorum and Raft' })
   await expect(resume).toHaveAttribute('href', '/etcd/quorum/')
   await resume.click()
   await page.locator('#lose-two').scrollIntoViewIfNeeded()
@@ -95,7 +95,7 @@ test('the page shows which lessons are done, started and open, and where to cont
   await expect(resume).toHaveAttribute('href', '/etcd/quorum/#lose-two')
   await page.getByRole('link', { name: /^My progress: 1 of \d+ labs$/ }).click()
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('My progress')
-  await expect(page.locator('.resume-lesson')).toHaveText('Quorum')
+  await expect(page.locator('.resume-lesson')).toHaveText('Quorum and Raft')
 })
 
 test(

@@ -44,7 +44,7 @@ test('a multiple-choice question and a number with a unit are judged', async ({ 
   await page.goto(await halab.link('/'))
   await page
     .locator('main')
-    .getByRole('link', { name: /^One acts/ })
+    .getByRole('link', { name: /^Leader election and Leases/ })
     .click()
   const several = question(page, 'all-at-once')
   await expect(several).toHaveCSS('display', 'block')

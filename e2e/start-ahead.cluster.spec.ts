@@ -104,7 +104,10 @@ test('a lab that starts after the reader has left does not appear in another les
   await page.route('**/api/labs', (route) => labs.promise.then(() => route.continue()))
   const listed = page.waitForResponse('**/api/runs')
   await page.getByRole('button', { name: 'Contents' }).click()
-  await page.locator('#starlight__sidebar').getByRole('link', { name: 'One acts' }).click()
+  await page
+    .locator('#starlight__sidebar')
+    .getByRole('link', { name: 'Leader election and Leases' })
+    .click()
   await expect(page.getByRole('button', { name: 'Start lab' })).toBeVisible()
   await listed
   answer.resolve()

@@ -114,7 +114,7 @@ test('search finds a lesson', async () => {
   await page.keyboard.press('Control+k')
   await page.getByRole('searchbox').fill('serializable read')
   await page.locator(`.hits a[href="${BASE}etcd/quorum/"]`).click()
-  await shows(title()).toHaveText('Quorum')
+  await shows(title()).toHaveText('Quorum and Raft')
 })
 
 test('a reader goes from the front page through the sidebar to the glossary and the progress', async () => {
@@ -125,7 +125,7 @@ test('a reader goes from the front page through the sidebar to the glossary and 
   const inSidebar = page.locator(`#starlight__sidebar a[href="${BASE}etcd/quorum/"]`)
   if (!(await inSidebar.isVisible())) await page.locator('contents-button button').click()
   await inSidebar.click()
-  await shows(title()).toHaveText('Quorum')
+  await shows(title()).toHaveText('Quorum and Raft')
   await shows(inSidebar).toHaveAttribute('aria-current', 'page')
   await shows(inSidebar).toHaveAttribute('data-lab', 'etcd-quorum')
 
