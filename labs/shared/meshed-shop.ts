@@ -43,7 +43,7 @@ export async function openShop(lab: SetupContext, placement: object = {}): Promi
   }
   const ready = '--output=jsonpath={.items[*].status.readyReplicas}'
   await lab.until(
-    'the Pods of the shop',
+    'the shop’s Pods',
     async () => (await kubectl(lab, '-n', NAMESPACE, 'get', 'deployments', ready)) === '1 1',
     START_MS,
   )

@@ -52,7 +52,7 @@ describe('the end of an acting leader', () => {
     lab.start(10_020, 'cp-1/kube-scheduler', 11)
     lab.takeOver(26_000, 'cp-1_b')
     expect(lab.says('kill')).toMatchObject({ status: 'pass' })
-    expect(lab.says('kill').message).toContain('restarted process of the same node')
+    expect(lab.says('kill').message).toContain('restarted process on the same node')
   })
 
   it('passes after a clean exit, with the seconds since the release', () => {
@@ -69,7 +69,9 @@ describe('the end of an acting leader', () => {
     const lab = runningLab()
     lab.exit(10_000, 'cp-1/kube-scheduler', 10, { code: 0, by: 'kubelet' })
     lab.takeOver(60_000, 'cp-2_b')
-    expect(lab.says('release').message).toMatch(/no release.*Stop the next leader with SIGTERM/)
+    expect(lab.says('release').message).toMatch(
+      /not seen to release.*Stop the next leader with SIGTERM/,
+    )
     expect(lab.says('kill').message).toContain('Kill the next leader with SIGKILL')
   })
 
@@ -79,7 +81,7 @@ describe('the end of an acting leader', () => {
     lab.exit(20_080, 'cp-1/kube-scheduler', 10, { code: 1 })
     lab.takeOver(21_300, 'cp-2_b')
     expect(lab.says('release')).toMatchObject({ code: 'leader-not-ended' })
-    expect(lab.says('release').message).toContain('gave up by itself')
+    expect(lab.says('release').message).toContain('exited with status')
   })
 
   it('can come several seconds after the release while the scheduler closes its server', () => {
@@ -174,7 +176,7 @@ describe('the end of an acting leader', () => {
     )
     lab.fault(30_000, 'freeze', 'cp-1/kube-scheduler', 'end')
     lab.exit(40_000, 'cp-1/kube-scheduler', 10, { code: 1 })
-    expect(lab.says('any').message).toContain('cp-2_b leads now')
+    expect(lab.says('any').message).toContain('cp-2_b is now the leader')
   })
 
   it('does not count when set-up caused it before the lab was ready', () => {

@@ -51,7 +51,7 @@ function passed(
   const { before, how, ms } = ended
   const took = seconds(Math.max(0, next.from - ms))
   const same = next.holding.node === before.holding.node
-  const who = same ? `${short(next)}, the restarted process of the same node,` : short(next)
+  const who = same ? `${short(next)}, the restarted process on the same node,` : short(next)
   const compare = how === 'term' || spec.timers ? '' : ` (expected: ${EXPECTED[how]})`
   const end = how === 'release' ? 'released its lease and ended' : howItEnded(before.run)
   return pass(
@@ -68,7 +68,7 @@ function noTakeoverYet(component: string, { before, ms, how }: EndedLeader, now:
       : `Its lease must expire first, ${before.holding.durationSeconds} s after the other instances saw its last renewal.`
   return fail(
     'no-takeover-yet',
-    `The leading ${component} on ${before.holding.node} ended ${since} s ago. ${rest} Wait until another instance has acquired the lease and renewed it once.`,
+    `The active ${component} on ${before.holding.node} exited ${since} s ago. ${rest} Wait until another instance has acquired the lease and renewed it once.`,
     before.evidence,
   )
 }
@@ -104,7 +104,7 @@ function lookAlikes(
   }
   for (const { untilMs, endedBy, evidence } of history.leases(component)) {
     if (endedBy !== 'deleted' || untilMs === null || untilMs < from) continue
-    const message = `The Lease ${component} was deleted. A Lease only records which instance leads, so the leading process continued. Stop the process itself.`
+    const message = `The Lease ${component} was deleted. A Lease only records which instance is the leader, so the process kept running. Stop the process itself.`
     found.push({ ms: untilMs, verdict: fail('lease-deleted', message, evidence.slice(-1)) })
   }
   for (const pod of history.pods({ namespace: 'kube-system' })) {
@@ -113,7 +113,7 @@ function lookAlikes(
     // If the manifest was changed, the process has ended, too, so the message below would be wrong. The verdict on the
     // exit of the process covers this case.
     if (runs.some((run) => endedForManifest(run, pod))) continue
-    const message = `The mirror Pod ${pod.name} was deleted. It only shows the static Pod in the API, so the process continued, and the kubelet recreated the mirror Pod. Stop the process itself.`
+    const message = `The mirror Pod ${pod.name} was deleted. It only represents the static Pod in the API, so the process kept running and the kubelet recreated the mirror Pod. Stop the process itself.`
     found.push({
       ms: pod.deletedMs,
       verdict: fail('mirror-pod-deleted', message, pod.evidence.slice(-1)),
@@ -127,12 +127,12 @@ function otherWay(component: string, how: EndedLeader['how'], before: Leadership
   return how === 'kill'
     ? fail(
         'ended-by-kill',
-        `The leading ${component} on ${node} was killed with SIGKILL, so it could not release its lease. Stop the next leader cleanly, with SIGTERM.`,
+        `The active ${component} on ${node} was killed with SIGKILL, so it could not release its lease. Stop the next leader cleanly, with SIGTERM.`,
         before.evidence,
       )
     : fail(
         'ended-by-term',
-        `The leading ${component} on ${node} ${howItEnded(before.run)}. Kill the next leader with SIGKILL.`,
+        `The active ${component} on ${node} ${howItEnded(before.run)}. Kill the next leader with SIGKILL.`,
         before.evidence,
       )
 }
@@ -140,7 +140,7 @@ function otherWay(component: string, how: EndedLeader['how'], before: Leadership
 function notReleased(component: string, { holding, run, evidence }: Leadership): Verdict {
   return fail(
     'ended-by-term',
-    `The leading ${component} on ${holding.node} ${howItEnded(run)}, but no release of its lease was seen. To release the lease, it needs a working API server. Stop the next leader with SIGTERM while its API server is running.`,
+    `The active ${component} on ${holding.node} ${howItEnded(run)}, but was not seen to release its lease. Releasing a lease requires a working API server. Stop the next leader with SIGTERM while its API server is running.`,
     evidence,
   )
 }
@@ -148,7 +148,7 @@ function notReleased(component: string, { holding, run, evidence }: Leadership):
 function machineLost(component: string, run: Run): Verdict {
   return fail(
     'machine-lost',
-    `${run.node} lost its power, which also stopped ${component}. Stop only the process, and leave the machine running.`,
+    `${run.node} lost power, which also stopped ${component}. Stop only the process and leave the node running.`,
     run.evidence,
   )
 }
@@ -156,7 +156,7 @@ function machineLost(component: string, run: Run): Verdict {
 function standbyEnded(component: string, run: Run): Verdict {
   return fail(
     'standby-ended',
-    `The ${component} on ${run.node} ended, but it was a standby and did not hold the lease. Stop the leading ${component}.`,
+    `The ${component} on ${run.node} exited, but it was a standby and did not hold the lease. Stop the active ${component}.`,
     run.evidence,
   )
 }
@@ -165,20 +165,20 @@ function notEnded(history: History, component: string): Verdict {
   const [holder, before] = leaderships(history, component).reverse()
   return fail(
     'leader-not-ended',
-    `${whoLeads(holder, before)}. Stop the leading ${component}.`,
+    `${whoLeads(holder, before)}. Stop the active ${component}.`,
     holder?.evidence,
   )
 }
 
 function whoLeads(holder?: Leadership, before?: Leadership): string {
   if (!holder) return 'No leader was seen'
-  if (!before) return `${short(holder)} has led since the lab became ready`
+  if (!before) return `${short(holder)} has been the leader since the lab became ready`
   // A leader that was frozen or cut off loses its lease before it notices.
   if (lostLease(before.run))
-    return `${short(before)} could not renew its lease and gave up by itself, with status ${before.run?.code}; ${short(holder)} leads now`
+    return `${short(before)} could not renew its lease and exited with status ${before.run?.code}; ${short(holder)} is now the leader`
   return before.to === null
-    ? `The lease has moved to ${short(holder)}, but the old holder is still running and believes that it leads`
-    : `${short(holder)} leads now`
+    ? `The lease has moved to ${short(holder)}, but the old holder is still running and believes it is the leader`
+    : `${short(holder)} is now the leader`
 }
 
 function howItEnded(run: Run | null): string {
@@ -186,5 +186,5 @@ function howItEnded(run: Run | null): string {
   const status = `exit status ${run?.code ?? '?'}`
   return run?.by
     ? `was stopped by SIGTERM (${status})`
-    : `stopped by itself or because of SIGTERM (${status})`
+    : `exited on its own or on SIGTERM (${status})`
 }

@@ -11,5 +11,5 @@ it('names a machine that is disconnected but still has power, and ignores a sing
   expect(said()).toBe('Power one off.')
   log.fault(2000, 'unplug', 'w-2', 'begin')
   log.fault(3000, 'freeze', 'w-2/kube-proxy', 'begin')
-  expect(said()).toMatch(/^w-2 was unplugged, but it still has power/)
+  expect(said()).toMatch(/^w-2 was unplugged, but it is still powered on/)
 })

@@ -19,7 +19,7 @@ export function powerKept(
   return last
     ? fail(
         code,
-        `${wordsOf(last)}, but it still has power, and its processes still exist. Power it off.`,
+        `${wordsOf(last)}, but it is still powered on and its processes still exist. Power it off.`,
         last.evidence,
       )
     : fail(code, nothing)

@@ -275,7 +275,7 @@ export function createGradingSession(options: GradingSessionOptions): GradingSes
       if (status === 'pass') {
         throw new HalabError(
           'already-passed',
-          `The task ${id} has already passed, so you need no hint.`,
+          `The task ${id} has already passed, so you do not need a hint.`,
         )
       }
       const hints = spec.tasks.find((task) => task.id === id)?.hints ?? {}
@@ -284,8 +284,8 @@ export function createGradingSession(options: GradingSessionOptions): GradingSes
       const n = Math.min((counts.shown[key] ?? 0) + 1, list.length)
       const hint = list[n - 1]
       if (hint === undefined) {
-        throw new HalabError('no-hint', `The task ${id} has no hint for its present verdict.`, {
-          hint: 'Read the verdict: it says what was seen, and what is missing.',
+        throw new HalabError('no-hint', `The task ${id} has no hint for its current verdict.`, {
+          hint: 'Read the verdict: it says what the lab observed and what is missing.',
         })
       }
       stateOf(id).counts = { ...counts, shown: { ...counts.shown, [key]: n } }

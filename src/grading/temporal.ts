@@ -49,7 +49,7 @@ export function notObserved(gap: Interval): Verdict {
     : `since ${seconds(gap.from)} s`
   return error(
     'not-observed',
-    `The recorder could not see everything that happened ${when} after the lab started, so the task cannot be judged.`,
+    `The recorder missed events ${when} after the lab started, so the task cannot be graded.`,
   )
 }
 

@@ -24,7 +24,7 @@ import { OFF_LIMIT_MS, OUTAGE_MS, RETURN_LIMIT_MS } from './limits.ts'
 export async function runDrills(director: Director): Promise<void> {
   for (;;) {
     await director.untilStart(() => reply(director))
-    director.note('drill', 'The test of the control plane begins')
+    director.note('drill', 'The control plane test begins')
     for (const node of CONTROL_PLANES) if (!(await takeAway(director, node))) break
   }
 }
@@ -35,21 +35,21 @@ function reply({ history }: Director): StartReply {
   const members = CONTROL_PLANES.map((node) => memberOf(history, node))
   const broken = [
     ...CONTROL_PLANES.filter((node) => !isServing(history, node, began)).map(
-      (node) => `${node} has no API server that is ready`,
+      (node) => `${node} has no ready API server`,
     ),
     ...members
       .filter((member) => !isVoting(history, member, began))
-      .map((member) => `${member} has no etcd member that votes`),
+      .map((member) => `${member} has no voting etcd member`),
     ...(isWritable(history, began) ? [] : ['writes through lb:6443 fail']),
   ]
   if (broken.length > 0) {
     return {
-      refuse: `The test needs a complete control plane, but ${listed(broken)}. Repair that or wait a moment, then start again.`,
+      refuse: `The test needs a complete control plane, but ${listed(broken)}. Repair that or wait a moment, then try again.`,
     }
   }
   return {
     accept:
-      'The test has begun: cp-1, cp-2 and cp-3 lose their power in turn. This takes one or two minutes. `lab check survives` shows how far it is.',
+      'The test has begun: cp-1, cp-2 and cp-3 lose power one at a time. This takes one or two minutes. `lab check survives` shows its progress.',
   }
 }
 
@@ -76,7 +76,7 @@ async function takeAway(director: Director, node: string): Promise<boolean> {
     isVoting(history, memberOf(history, node), onMs) &&
     history.rotation(BALANCER).findLast(({ server }) => server === node)?.up === true
   const back = hasSurvived && (await waitFor(director, RETURN_LIMIT_MS, isBack))
-  const text = back ? `${node} works again` : `The test ends at ${node}`
+  const text = back ? `${node} is back` : `The test stops at ${node}`
   director.note('round', text, { node, offMs, onMs, back })
   return back
 }

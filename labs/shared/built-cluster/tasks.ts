@@ -6,17 +6,17 @@ const HAPROXY = [
   'Check the file with haproxy -c -f /etc/haproxy/haproxy.cfg. Then run systemctl enable haproxy and systemctl restart haproxy.',
 ]
 const INIT = [
-  'On cp-1, write /root/kubeadm.yaml as the lesson shows it.',
-  'Run kubeadm init --config /root/kubeadm.yaml --upload-certs on cp-1. If preflight refuses SystemVerification, add --ignore-preflight-errors=SystemVerification.',
+  'On cp-1, write /root/kubeadm.yaml as shown in the lesson.',
+  'Run kubeadm init --config /root/kubeadm.yaml --upload-certs on cp-1. If the SystemVerification preflight check fails, add --ignore-preflight-errors=SystemVerification.',
 ]
 export const START_AGAIN =
-  'Run kubeadm reset -f on each machine that has joined, and on cp-1 last. Correct /root/kubeadm.yaml, and run kubeadm init again.'
+  'Run kubeadm reset -f on every node that has joined, and on cp-1 last. Fix /root/kubeadm.yaml and run kubeadm init again.'
 const JOIN_COMMAND =
-  'On cp-1, kubeadm token create --print-join-command prints the command for a worker.'
+  'On cp-1, kubeadm token create --print-join-command prints the join command for a worker.'
 const NEW_KEY =
-  'On cp-1, kubeadm init phase upload-certs --upload-certs --config /root/kubeadm.yaml uploads the certificates again, and prints a new key.'
+  'On cp-1, kubeadm init phase upload-certs --upload-certs --config /root/kubeadm.yaml uploads the certificates again and prints a new key.'
 const AS_CONTROL_PLANE =
-  'Run that command on the new machine, with --control-plane --certificate-key KEY at its end.'
+  'Run that command on the new node, with --control-plane --certificate-key KEY appended.'
 
 export const BALANCER_TASK: TaskSpec = {
   id: 'balancer',
@@ -26,14 +26,14 @@ export const BALANCER_TASK: TaskSpec = {
   hints: {
     'not-running': ['journalctl -u haproxy on lb-1 shows why HAProxy does not start.', ...HAPROXY],
     'servers-missing': [
-      'The backend needs a server line for each machine, even if its API server does not exist yet.',
-      'Add the lines in the form server cp-2 cp-2:6443, and run systemctl reload haproxy. Keep the line with stats socket: the lab reads the servers there.',
+      'The backend needs a server line for each control plane node, even if its API server does not exist yet.',
+      'Add lines like server cp-2 cp-2:6443 and run systemctl reload haproxy. Keep the stats socket line: the lab reads the server list through that socket.',
     ],
     'no-health-checks': [
-      'Without checks, HAProxy sends every third connection to a machine that is off.',
+      'Without health checks, HAProxy keeps sending every third connection to a node that is down.',
       'Add option httpchk GET /readyz and default-server check check-ssl verify none above the server lines, and run systemctl reload haproxy.',
     ],
-    'not-listening': ['The frontend needs the line bind :6443. Then run systemctl reload haproxy.'],
+    'not-listening': ['Add bind :6443 to the frontend, then run systemctl reload haproxy.'],
     '*': HAPROXY,
   },
 }
@@ -46,20 +46,20 @@ export const INIT_TASK: TaskSpec = {
   hints: {
     'no-cluster': INIT,
     'init-unfinished': [
-      'kubeadm init needs about half a minute. If it has failed, its last lines say why.',
-      'On cp-1, journalctl -u kubelet and crictl ps -a show what does not start.',
+      'kubeadm init takes about half a minute. If it failed, the last lines of its output say why.',
+      'On cp-1, journalctl -u kubelet and crictl ps -a show what is failing to start.',
       START_AGAIN,
     ],
     'no-endpoint': [
-      'Without controlPlaneEndpoint, every kubeconfig names the first machine, and kubeadm refuses to add a second one.',
+      'Without controlPlaneEndpoint, every kubeconfig points to the first control plane node, and kubeadm refuses to add a second one.',
       START_AGAIN,
     ],
     'wrong-endpoint': [
-      'The endpoint must still answer when any one machine is off, so it must be the balancer: lb:6443.',
+      'The endpoint has to stay up when any one control plane node is down, so it must be the load balancer: lb:6443.',
       START_AGAIN,
     ],
     'endpoint-silent': [
-      'kubeadm init talks to its own API server, so it succeeds without a balancer. kubectl and kubeadm join need the balancer.',
+      'kubeadm init talks to its own API server, so it succeeds without a load balancer. kubectl and kubeadm join do need one.',
       ...HAPROXY,
     ],
     '*': INIT,
@@ -77,15 +77,15 @@ export const JOIN_TASKS: readonly TaskSpec[] = [
       'certificates-gone': [
         'The Secret kubeadm-certs exists only after --upload-certs, and only for two hours.',
         NEW_KEY,
-        'On the new machine, run kubeadm reset -f, and then the join command with the new key.',
+        'On the new node, run kubeadm reset -f, then the join command with the new key.',
       ],
       'joined-as-worker': [
         'kubeadm init prints two join commands. The one without --control-plane is for workers.',
-        'Run kubeadm reset -f on that machine, and kubectl delete node with its name. Then join it with --control-plane and --certificate-key.',
+        'Run kubeadm reset -f on that node and remove it with kubectl delete node. Then rejoin it with --control-plane and --certificate-key.',
       ],
       'own-cluster': [
-        'kubeadm init always creates a new cluster. All other machines use kubeadm join.',
-        'Run kubeadm reset -f on that machine, and then the join command.',
+        'kubeadm init always creates a new cluster. Every other node uses kubeadm join.',
+        'Run kubeadm reset -f on that node, then the join command.',
       ],
       '*': [JOIN_COMMAND, NEW_KEY, AS_CONTROL_PLANE],
     },
@@ -98,8 +98,8 @@ export const JOIN_TASKS: readonly TaskSpec[] = [
     hints: {
       'not-ready': ['journalctl -u kubelet on w-1 shows what its kubelet is waiting for.'],
       'past-the-balancer': [
-        'The line server in /etc/kubernetes/kubelet.conf on w-1 says which address the kubelet uses.',
-        'Set it to https://lb:6443, and run systemctl restart kubelet.',
+        'The server line in /etc/kubernetes/kubelet.conf on w-1 shows which address the kubelet uses.',
+        'Set it to https://lb:6443 and run systemctl restart kubelet.',
       ],
       '*': [JOIN_COMMAND, 'Run that command on w-1, without --control-plane.'],
     },
@@ -111,8 +111,8 @@ export const JOIN_TASKS: readonly TaskSpec[] = [
     kind: 'do',
     hints: {
       'kube-proxy-down': [
-        'kubectl -n kube-system logs daemonset/kube-proxy shows why it exits. Was the KubeProxyConfiguration of the lesson in your file?',
-        'Run kubectl -n kube-system edit configmap kube-proxy, and set mode and the values below conntrack as in the lesson. Then run kubectl -n kube-system delete pods -l k8s-app=kube-proxy.',
+        'kubectl -n kube-system logs daemonset/kube-proxy shows why it exits. Did your kubeadm.yaml include the lesson’s KubeProxyConfiguration?',
+        'Run kubectl -n kube-system edit configmap kube-proxy and set mode and the conntrack values as in the lesson. Then run kubectl -n kube-system delete pods -l k8s-app=kube-proxy.',
       ],
       'one-node': [
         'CoreDNS was scheduled when the cluster had one node, and the scheduler never moves a running Pod.',
@@ -120,7 +120,7 @@ export const JOIN_TASKS: readonly TaskSpec[] = [
       ],
       'names-unknown': [
         'kubectl -n kube-system get configmap coredns -o yaml shows the Corefile.',
-        'CoreDNS learns the names of Services from its plugin kubernetes. kubeadm init phase addon coredns writes the usual Corefile again.',
+        'CoreDNS resolves Service names with its kubernetes plugin. kubeadm init phase addon coredns restores the default Corefile.',
       ],
       '*': ['kubectl -n kube-system get pods -o wide shows where kube-proxy and CoreDNS run.'],
     },
@@ -132,17 +132,17 @@ export const JOIN_TASKS: readonly TaskSpec[] = [
     kind: 'do',
     hints: {
       'writes-stopped': [
-        'Writes need a balancer that knows all three API servers, and two of three etcd members.',
+        'Writes need all three API servers in the load balancer’s backend, and two of the three etcd members up.',
         'Compare the server lines in /etc/haproxy/haproxy.cfg on lb-1 with the lesson, reload HAProxy, and run lab start again.',
       ],
       'kept-in-rotation': [
-        'HAProxy notices a dead server only by its health checks. Compare your backend with the lesson.',
+        'HAProxy needs health checks to detect a dead server. Compare your backend with the one in the lesson.',
       ],
       'not-back': [
-        'After a loss of power, only enabled units start: systemctl is-enabled kubelet on that machine.',
-        'The machine counts as back when its etcd member votes, its API server is ready, and HAProxy has it in rotation.',
+        'Only enabled units start at boot. Run systemctl is-enabled kubelet on that node.',
+        'The node counts as back when its etcd member is voting, its API server is ready, and HAProxy has it in rotation.',
       ],
-      '*': ['Run lab start, and leave the machines alone until the test is over.'],
+      '*': ['Run lab start and leave the nodes alone until the test is over.'],
     },
   },
 ]

@@ -44,7 +44,7 @@ export function repeats({ from, to, status }: Request, last: Request | undefined
 }
 
 export const outcomeOf = ({ from, to, status }: Request): string =>
-  `${status < 0 ? 'no answer' : `status ${status}`} after ${seconds(to - from)} s`
+  `${status < 0 ? 'no response' : `status ${status}`} after ${seconds(to - from)} s`
 
 /** The recorded requests, in the order in which they ended. */
 export function recordedRequests(history: History): RecordedRequest[] {

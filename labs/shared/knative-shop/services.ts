@@ -56,5 +56,5 @@ export async function startServices(lab: SetupContext): Promise<void> {
   await startGateway(lab)
   await succeeds(lab, 'wait', 'revision', '--all', '--for=condition=Ready')
   const ask = () => lab.exec('workstation', ['curl', '-sSf', '-m', '20', CUSTOMERS.url])
-  await lab.until('the shop to answer', () => ask().then(() => true), STEP_MS)
+  await lab.until('the shop to respond', () => ask().then(() => true), STEP_MS)
 }

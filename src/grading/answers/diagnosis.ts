@@ -21,7 +21,7 @@ export function oneNamed<Id extends string>(
   )
   const read: Reader<Id> = (text) => {
     const said = ids.get(wordsOf(text).join(' '))
-    return said === undefined ? unclear(`halab does not know what you mean. ${help}`) : { said }
+    return said === undefined ? unclear(`halab does not recognize this answer. ${help}`) : { said }
   }
   // The parts of `daemonset/log-shipper` or `/etc/haproxy/haproxy.cfg` are words, too.
   const find = inPhrase(read, (id) => id, 'suspects')
@@ -37,9 +37,9 @@ export function machinesNamed(history: History): Reader<readonly string[]> {
   return (text) => {
     const said = namedIn(text.replaceAll(/\/|(?<=\d)-(?=[a-z])/gi, ' '), one, (name) => name)
     if (said.length > 0 && hedges(text))
-      return unclear(`${shown(text)} names several suspects. Choose.`)
+      return unclear(`${shown(text)} names several suspects. Name one.`)
     if (said.length > 0) return { said }
-    return unclear(`${shown(text)} names no machine of this lab. lab nodes lists them.`)
+    return unclear(`${shown(text)} does not name a node in this lab. Run lab nodes to list them.`)
   }
 }
 
@@ -86,10 +86,10 @@ export function failureOnMachine(history: History): Reader<Diagnosis> {
     const parts = failuresIn(words, FAILURES)
     const [failure, ...others] = parts.length > 0 ? parts : failuresIn(words, VAGUE)
     if (more.length + others.length > 0)
-      return unclear(`${shown(text)} names several suspects. Name one machine and one failure.`)
+      return unclear(`${shown(text)} names several suspects. Name one node and one failure.`)
     if (failure) return { said: { machine, failure } }
     return unclear(
-      `Say what has failed on ${machine}: its CPU, memory, disk, network, power, clock, DNS or a certificate.`,
+      `Name what failed on ${machine}: its CPU, memory, disk, network, power, clock, DNS or a certificate.`,
     )
   }
 }

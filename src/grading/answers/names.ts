@@ -66,7 +66,7 @@ function exactNode(history: History, question: NodeQuestion): Reader<Named> {
     if (place.process === null || place.process === component) {
       return { said: { name: place.node, instance } }
     }
-    const why = `${shown(text)} is another process on ${place.node}. The question is about ${component}.`
+    const why = `${shown(text)} is a different process on ${place.node}. The question is about ${component}.`
     return { code: 'unclear-answer', why }
   }
 }
@@ -118,7 +118,7 @@ export function podNamed(history: History, namespace: string): Reader<Named> {
   const read: Reader<Named> = (text) => {
     const [name = '', ...instance] = (bare(text).split('/').at(-1) ?? '').split('_')
     if (pods.length > 0 && !pods.some((pod) => pod.name === name)) {
-      const why = `There was no Pod ${shown(text)} in the namespace ${namespace} of this lab. Answer with a whole name, as kubectl get pods prints it.`
+      const why = `There was no Pod ${shown(text)} in the namespace ${namespace} of this lab. Answer with the full name, as shown by kubectl get pods.`
       return { code: 'not-in-the-lab', why, sources: ['pods'] }
     }
     return { said: { name, instance: instance.length > 0 ? instance.join('_') : null } }
@@ -147,7 +147,7 @@ export function memberNamed(history: History): Reader<NamedMember> {
     const isNode = 'said' in node && members.some(({ name }) => name === node.said.name)
     if (isNode) return { said: { name: node.said.name, id: null } }
     if ('said' in node || /^(0x)?[0-9a-f]{6,}$/.test(word)) {
-      const why = `No member of etcd has the id ${shown(text)}.`
+      const why = `No etcd member has the ID ${shown(text)}.`
       return { code: 'not-in-the-lab', why, sources: ['members'] }
     }
     return node

@@ -150,7 +150,7 @@ function withoutSign(text: string): { readonly sign: 1 | -1; readonly rest: stri
 }
 
 function notANumber(text: string, what: string): Unread {
-  const example = what.endsWith('seconds') ? 'such as 14.2 or "14.2 s"' : 'in figures'
+  const example = what.endsWith('seconds') ? 'such as 14.2 or "14.2 s"' : 'in digits'
   return {
     code: 'not-a-number',
     why: `${shown(text)} is not ${what}. Answer with a number ${example}.`,
@@ -161,6 +161,6 @@ function twoMeanings(text: string, figures: string): Unread {
   const meanings = `${decimal(figures.trim())} or ${digits(figures)}`
   return {
     code: 'unclear-answer',
-    why: `${shown(text)} may mean ${meanings}. Write it without the ${figures.includes(',') ? 'comma' : 'point'}.`,
+    why: `${shown(text)} could mean ${meanings}. Write it without the ${figures.includes(',') ? 'comma' : 'point'}.`,
   }
 }

@@ -53,7 +53,7 @@ test.each([
   ['choice', 'the scheduler or the kubelet', 'several choices'],
   ['suspect', 'log-shipper, haproxy.cfg', 'several suspects'],
   ['suspect', 'no idea', 'Name one.'],
-  ['failure', 'w-2 is down', 'Say what has failed on w-2'],
+  ['failure', 'w-2 is down', 'Name what failed on w-2'],
   ['failure', 'cp-2 disk or network', 'several suspects'],
   ['failure', 'the disk of cp-1 or cp-2', 'several suspects'],
   ['node', 'cp-1 or 2', 'several nodes'],
@@ -61,8 +61,8 @@ test.each([
   ['choice', 'the scheduler, kubelet', 'several choices'],
   ['choice', 'kube-scheduler told the kubelet', 'several choices'],
   ['machines', 'cp-1 or cp-2', 'several suspects'],
-  ['failure', 'cp-2 is slow, but it is not the disk', 'Say what has failed'],
-  ['failure', 'w-2 has power and didn’t crash', 'Say what has failed'],
+  ['failure', 'cp-2 is slow, but it is not the disk', 'Name what failed'],
+  ['failure', 'w-2 has power and didn’t crash', 'Name what failed'],
   ['name', 'cache-7 cache-8', 'not clear which name'],
 ] as const)('the reader of a %s does not judge "%s"', (reader, text, why) => {
   expect(READERS[reader](text)).toMatchObject({ why: expect.stringContaining(why) as string })

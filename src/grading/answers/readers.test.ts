@@ -84,7 +84,7 @@ describe('a number of seconds', () => {
   it('is not guessed when a comma could be a decimal or a thousands separator', () => {
     expect(numberOf('seconds')('1,234 s')).toEqual({
       code: 'unclear-answer',
-      why: '"1,234 s" may mean 1.234 or 1234. Write it without the comma.',
+      why: '"1,234 s" could mean 1.234 or 1234. Write it without the comma.',
     })
   })
 })
@@ -144,7 +144,10 @@ describe('a node', () => {
   it.each([
     ['cp-9', 'There is no node cp-9 in this lab. Its control planes are cp-1, cp-2 and cp-3.'],
     ['cp-1 or cp-2', '"cp-1 or cp-2" names several nodes. Answer with one.'],
-    ['etcd-cp-1', 'etcd-cp-1 is another process on cp-1. The question is about kube-scheduler.'],
+    [
+      'etcd-cp-1',
+      'etcd-cp-1 is a different process on cp-1. The question is about kube-scheduler.',
+    ],
   ])('is not recognized from %s, and the reader explains why', (text, why) => {
     expect(scheduler(text)).toMatchObject({ why })
   })

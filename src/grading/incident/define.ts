@@ -43,7 +43,7 @@ export function defineIncident(incident: IncidentSpec): LabSpec {
     const isOver = (): boolean => passed(outage ?? '')
     director.cover(INCIDENT_COVER)
     const values = { ...story(director.seed), users: users.join(' ') }
-    director.note(STORY_TOPIC, 'The story of the incident', values)
+    director.note(STORY_TOPIC, 'What happened in this incident', values)
     await trigger?.(director)
     await Promise.all([
       meanwhile?.(director),
@@ -53,7 +53,7 @@ export function defineIncident(incident: IncidentSpec): LabSpec {
       offerTests(director, {
         ...test,
         obstacle: (...asked) =>
-          isOver() ? test.obstacle?.(...asked) : 'the outage is not over. End it first',
+          isOver() ? test.obstacle?.(...asked) : 'the outage is not over. Restore service first',
       }),
     ])
   }

@@ -52,8 +52,8 @@ export function defineIncidentGrader({ lab, sources, tasks, test }: IncidentGrad
   return { lab, tasks: Object.fromEntries(checks) }
 }
 
-const OUTAGE_LASTS: Verdict = fail('outage-lasts', 'The outage is not over. End it first.')
+const OUTAGE_LASTS: Verdict = fail('outage-lasts', 'The outage is not over. Restore service first.')
 const NOT_TESTED: Verdict = fail(
   'not-tested',
-  'No test has run yet. Prepare the cluster, and run lab start. It says what the cluster must withstand.',
+  'No test has run yet. Prepare the cluster, then run lab start, which prints what the cluster must survive.',
 )

@@ -53,7 +53,7 @@ export function firstMet({ history, now }: Observer, all: readonly Need[]): Inte
 
 /** Names only the first symptom, because the later ones would lead to the cause. */
 export function notMet({ history, now }: Observer, all: readonly Need[]): Verdict {
-  const goal = `Everything must work for ${STABLE_MS / 1000} s without a break.`
+  const goal = `Everything must work for ${STABLE_MS / 1000} s without interruption.`
   // Too little has been observed to name a symptom.
   if (now() - (history.readyMs ?? 0) < STABLE_MS)
     return fail(all[0]?.code ?? 'not-stable-yet', goal)

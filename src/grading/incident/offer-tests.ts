@@ -25,14 +25,14 @@ export interface TestSpec {
 }
 
 const RULES =
-  'You are asleep now: commands that only read are fine, and any other command ends the test. lab check shows the result, and lab stop gives up.'
-const QUIET = 'The trigger strikes after a quiet time of unknown length.'
+  'You are asleep now: read-only commands are fine, but any other command ends the test. Use lab check to see the result, or lab stop to give up.'
+const QUIET = 'The fault is injected after a random delay.'
 
 const ENDS = {
   'by-hand': 'was ended by a manual step',
   'given-up': 'was given up',
   'called-off': 'was called off',
-  'broke-off': 'broke off',
+  'broke-off': 'was aborted',
 } as const
 export type Stop = keyof typeof ENDS
 

@@ -21,12 +21,12 @@ export interface TestJudge {
 
 const STOPS: Readonly<Record<Stop, (why: string) => string>> = {
   'by-hand': (why) =>
-    `A manual step ended the test: ${why}. At night you would be asleep, so install what must react before the test, and only read while it runs.`,
+    `A manual step ended the test: ${why}. The cluster must cope while you are asleep. Install your automation before the test, and use only read-only commands while it runs.`,
   'given-up': () => 'The test was given up.',
   'called-off': (why) =>
-    `The test was called off before its trigger struck, because ${why}. If a script of yours did that, make it wait for a symptom.`,
+    `The test was called off before the fault was injected, because ${why}. If one of your scripts caused that, make it wait for a symptom.`,
   'broke-off': (why) =>
-    `The test broke off, because one of its steps failed (${why}). Check the control plane and the nodes.`,
+    `The test was aborted because one of its steps failed (${why}). Check the control plane and the nodes.`,
 }
 
 /** Creates the check of a task that `lab start` puts to the test. Its points stay when a later test fails. */
@@ -35,7 +35,10 @@ export function judgeLastTest({ sources, untested, concerns, judge }: TestJudge)
     const test = testsOf(context.history).findLast((each) => concerns?.(each) ?? true)
     // This needs no observation, and must not change with the stages of the test: a script could wait for them.
     if (test && !test.isOver)
-      return fail('test-running', `Test ${test.number} is running. Only watch, or run lab stop.`)
+      return fail(
+        'test-running',
+        `Test ${test.number} is running. Wait for the result, or run lab stop.`,
+      )
     const verdict = test
       ? aboutTest(test, unfinished(context.history, test) ?? (await judge(context, test)))
       : await untested(context)
@@ -60,7 +63,7 @@ function unfinished(history: History, test: TestRecord): Verdict | undefined {
   const undone = undoneFault(history, test)
   if (!undone) return undefined
   const repair = FAULTS.find((each) => REPAIRS[each] === undone.fault)
-  const message = `A script undid the test’s fault with lab ${repair} ${undone.target}, which no real system could do.`
+  const message = `A script undid the test’s fault with lab ${repair} ${undone.target}, which would be impossible in production.`
   return fail('disturbed', message, undone.evidence)
 }
 
