@@ -66,7 +66,7 @@ function missing(
   if (unasked.length > 0) {
     return fail(
       'no-health-check',
-      `All servers are in rotation, but ${BALANCER} never checks the health of ${named(unasked)}: a dead server would continue to get its share of the clients. Add a health check.`,
+      `All servers are in rotation, but ${BALANCER} has no health check for ${named(unasked)}, so a dead server would keep getting traffic. Add a health check.`,
       evidence,
     )
   }
@@ -74,7 +74,7 @@ function missing(
   if (shallow.length > 0) {
     return fail(
       'tcp-check-only',
-      `${BALANCER} only checks whether it can connect to ${named(shallow.map(({ server }) => server))}, but a frozen server accepts connections, too. Make ${BALANCER} request /readyz over HTTPS.`,
+      `${BALANCER} only checks whether it can connect to ${named(shallow.map(({ server }) => server))}, but a frozen server still accepts connections. Make ${BALANCER} check /readyz over HTTPS.`,
       evidence,
     )
   }
@@ -106,7 +106,7 @@ async function threeServers(context: GraderContext): Promise<Verdict> {
   return refused.length > 0 && short.code === 'not-in-rotation'
     ? fail(
         'held-for-down',
-        `${BALANCER} marks ${refused.join(' and ')} as down, although /readyz there reports ready. Correct the health check of ${BALANCER}.`,
+        `${BALANCER} marks ${refused.join(' and ')} as down, even though /readyz passes there. Correct the health check on ${BALANCER}.`,
         short.evidence,
       )
     : short
@@ -122,13 +122,13 @@ async function otherPath(context: GraderContext): Promise<Verdict | null> {
   if (!/\bhttp(chk|-check)\b.*\/readyz\b/.test(config.value.text))
     return fail(
       'other-path',
-      `The health check of ${BALANCER} does not request /readyz. Other paths may succeed even while a server is starting or terminating. Request /readyz instead.`,
+      `The health check on ${BALANCER} does not use /readyz. Other paths can pass while a server is starting or shutting down. Use /readyz instead.`,
     )
   return config.value.isLoaded
     ? null
     : fail(
         'not-reloaded',
-        `haproxy.cfg on ${BALANCER} has changed since HAProxy read it. Reload HAProxy.`,
+        `haproxy.cfg on ${BALANCER} has changed since HAProxy loaded it. Reload HAProxy.`,
       )
 }
 
@@ -212,7 +212,7 @@ function loseOne(context: GraderContext): Verdict {
     judged.at(-1) ??
     fail(
       'nothing-lost',
-      'No API server has been lost since the lab became ready. Power off one of the control-plane nodes.',
+      'No API server has gone down since the lab became ready. Power off a control plane node.',
     )
   )
 }
@@ -223,7 +223,7 @@ function judgeLoss(context: GraderContext, { server, ms, out, backMs, evidence }
   if (short) {
     return fail(
       'lost-without-spare',
-      `When ${server} was lost, ${BALANCER} was not prepared for a loss. The problem at that time: ${short.message}`,
+      `When ${server} went down, ${BALANCER} was not ready for a failover. The problem at the time: ${short.message}`,
       [...evidence, ...short.evidence],
     )
   }
@@ -232,21 +232,21 @@ function judgeLoss(context: GraderContext, { server, ms, out, backMs, evidence }
   if (!out && backMs - ms <= OUT_WITHIN_MS) {
     return fail(
       'came-back',
-      `${server} was ready again after ${seconds(backMs - ms)} s, before ${BALANCER} had marked it as down. Lose a server for longer.`,
+      `${server} was ready again after ${seconds(backMs - ms)} s, before ${BALANCER} marked it down. Keep a server down for longer.`,
       evidence,
     )
   }
   if (waited > OUT_WITHIN_MS) {
     return fail(
       'slow-check',
-      `${server} was lost, and ${BALANCER} continued to send clients to it for ${out ? '' : 'at least '}${seconds(waited)} s. ${BALANCER} must mark a lost server as down within ${seconds(OUT_WITHIN_MS)} s.`,
+      `${server} went down, and ${BALANCER} kept sending clients to it for ${out ? '' : 'at least '}${seconds(waited)} s. ${BALANCER} must mark a failed server down within ${seconds(OUT_WITHIN_MS)} s.`,
       evidence,
     )
   }
   if (context.now() < end || !out) {
     return fail(
       'still-watching',
-      `${server} is lost${out ? ' and out of rotation' : ''}. Wait: writes through the endpoint are watched for ${seconds(WATCH_MS)} s after the loss.`,
+      `${server} is down${out ? ' and out of rotation' : ''}. Wait while the lab measures writes through the endpoint for ${seconds(WATCH_MS)} s.`,
       evidence,
     )
   }
@@ -261,7 +261,7 @@ function judgeLoss(context: GraderContext, { server, ms, out, backMs, evidence }
     no: () =>
       fail(
         'writes-failed',
-        `${server} was lost, and writes through the endpoint failed for ${seconds(outage.atLeastMs)} s without a break. They may fail for at most ${seconds(WRITES_MAY_FAIL_MS)} s.`,
+        `${server} went down, and no write through the endpoint succeeded for ${seconds(outage.atLeastMs)} s. The limit is ${seconds(WRITES_MAY_FAIL_MS)} s.`,
         lines.slice(0, 20),
       ),
   })

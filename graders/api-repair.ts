@@ -67,7 +67,7 @@ async function atItsAddress(
     unobservable(context, ['endpoints']) ??
     fail(
       'address-of-another',
-      'The API server is ready, but the Service named kubernetes does not list the address of this server, so clients inside the cluster cannot reach the server. In the manifest of the server, set --advertise-address to the address of its own node.',
+      'The API server is ready, but the kubernetes Service does not list its address, so Pods cannot reach it. Set --advertise-address in its manifest to its own node’s address.',
       listed?.evidence,
     )
   )
@@ -96,7 +96,7 @@ function readyLongEnough(context: GraderContext, node: string): Verdict {
     if (found.seen === 'no') continue
     return judge(found, {
       yes: ({ from, to }) =>
-        pass(`The API server of ${node} was ready for ${seconds(to - from)} s without a restart.`, [
+        pass(`The API server on ${node} was ready for ${seconds(to - from)} s without a restart.`, [
           ...run.evidence,
           ...probes.filter((each) => each.ok && each.to >= from).flatMap((each) => each.evidence),
         ]),
@@ -123,14 +123,14 @@ function notYet(
   if (probe?.reason === 'tls') {
     return fail(
       'certificate-refused',
-      'The API server accepts connections, but clients refuse its certificate. Replace the certificate.',
+      'The API server accepts connections, but clients reject its certificate. Replace the certificate.',
       evidence,
     )
   }
   if (lastGood && now - lastGood.to < SUMMED_UP_MS) {
     return fail(
       'not-long-enough',
-      `The API server has been ready for ${seconds(lastGood.to - lastGood.from)} s. It must be ready for ${seconds(READY_MS)} s without a restart.`,
+      `The API server has been ready for ${seconds(lastGood.to - lastGood.from)} s. It must stay ready for ${seconds(READY_MS)} s without a restart.`,
       evidence,
     )
   }
@@ -142,13 +142,13 @@ function notYet(
     const how = exit?.code == null ? '' : ` with exit status ${exit.code}`
     return fail(
       'keeps-ending',
-      `The API server exited${how} and is not ready. Repair it: it must be ready for ${seconds(READY_MS)} s without a restart.`,
+      `The API server exited${how} and is not ready. Find the cause in its log, then keep it ready for ${seconds(READY_MS)} s without a restart.`,
       evidence,
     )
   }
   return fail(
     'not-ready',
-    `The API server is running, but not ready. Repair it: it must be ready for ${seconds(READY_MS)} s without a restart.`,
+    `The API server is running but not ready. Find the cause in its log, then keep it ready for ${seconds(READY_MS)} s without a restart.`,
     evidence,
   )
 }

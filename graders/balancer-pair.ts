@@ -59,12 +59,12 @@ async function forwarding(context: GraderContext): Promise<Verdict> {
     if (settling) return settling
     const unchecked = servers.filter((name) => known.get(name)?.check === 'none')
     if (unchecked.length > 0) {
-      const message = `${SECOND} never checks the health of ${listed(unchecked)}, so it would send clients to a dead server. Give it the health checks of lb-1.`
+      const message = `${SECOND} has no health check for ${listed(unchecked)}, so it would send clients to a dead server. Copy the health checks from lb-1.`
       return fail('no-health-check', message, evidence)
     }
     return (
       (await whyUnanswered(context)) ??
-      pass(`${SECOND} has ${servers.join(', ')} in rotation, and checks their health.`, evidence)
+      pass(`${SECOND} has ${servers.join(', ')} in rotation and checks their health.`, evidence)
     )
   }
   return up.length === 0
@@ -86,7 +86,7 @@ async function whyUnanswered({ query }: GraderContext): Promise<Verdict | null> 
   if (asked.value.exitCode === 0) return null
   return fail(
     'no-frontend',
-    `${SECOND} has all servers in rotation, but a request to its port 6443 gets no answer. Give it the frontend of lb-1.`,
+    `${SECOND} has all servers in rotation, but it does not respond on port 6443. Copy the frontend from lb-1.`,
   )
 }
 
@@ -129,7 +129,7 @@ async function standby(context: GraderContext): Promise<Verdict> {
     {
       yes: (stretch) =>
         pass(
-          `keepalived was running on both balancers, and exactly one of them had the address for ${seconds(stretch.to - stretch.from)} s.`,
+          `keepalived was running on both balancers, and exactly one of them held the virtual IP for ${seconds(stretch.to - stretch.from)} s.`,
           evidence,
         ),
       no: () => unobservable(context, ['address']) ?? notStanding(),
@@ -152,20 +152,20 @@ async function standby(context: GraderContext): Promise<Verdict> {
     if (clip(both, at).length > 0) {
       return fail(
         'both-claim',
-        'Both balancers have the address, so it is a matter of luck which one a client reaches. Correct the configuration of keepalived.',
+        'Both balancers hold the virtual IP, so clients could reach either one. Correct the keepalived configuration.',
         evidence,
       )
     }
     if (clip(somebody, at).length === 0) {
       return fail(
         'nobody-claims',
-        'Neither balancer has the address. Check keepalived on both.',
+        'Neither balancer holds the virtual IP. Check keepalived on both.',
         evidence,
       )
     }
     return fail(
       'settling',
-      `One of the balancers has the address, and keepalived is running on both. This must last for ${seconds(ALONE_MS)} s.`,
+      `One balancer holds the virtual IP, and keepalived is running on both. It must stay that way for ${seconds(ALONE_MS)} s.`,
       evidence,
     )
   }
@@ -187,11 +187,11 @@ async function inFault(context: GraderContext): Promise<Verdict | null> {
   if (state === 'MASTER')
     return fail(
       'stands-by-for-nothing',
-      `keepalived on ${SECOND} is in the state MASTER, but ${SECOND} does not have the shared address. Compare its virtual_ipaddress with that of lb-1.`,
+      `keepalived on ${SECOND} is in the MASTER state, but ${SECOND} does not hold the virtual IP. Compare its virtual_ipaddress with the one on lb-1.`,
     )
   return fail(
     'stands-by-for-nothing',
-    `keepalived is running on ${SECOND}, but ${state ? `is in the state ${state}` : 'has no address to take over'}, so it would never take over. Correct its configuration.`,
+    `keepalived is running on ${SECOND}, but ${state ? `is in the ${state} state` : 'has no address to take over'}, so it would never take over. Correct its configuration.`,
   )
 }
 
@@ -234,7 +234,7 @@ function failover(context: GraderContext): Verdict {
     judged.at(-1) ??
     fail(
       'nothing-lost',
-      'No balancer has been lost since the lab became ready. Power off the balancer that has the address.',
+      'No balancer has gone down since the lab became ready. Power off the one that holds the virtual IP.',
     )
   )
 }
@@ -250,7 +250,7 @@ function judgeLoss(context: GraderContext, { balancer, ms, evidence }: Loss): Ve
     return [
       fail(
         'standby-lost',
-        `${balancer} was lost, but it did not have the address. Power off the other balancer instead.`,
+        `${balancer} went down, but it did not hold the virtual IP. Power off the other balancer instead.`,
         evidence,
       ),
     ]
@@ -269,7 +269,7 @@ function judgeLoss(context: GraderContext, { balancer, ms, evidence }: Loss): Ve
     return [
       fail(
         'nobody-took-over',
-        `${balancer} was lost while it held the address, and the other balancer did not take over the address within ${seconds(Math.min(now - ms, WATCH_MS))} s.`,
+        `${balancer} went down while holding the virtual IP, and the other balancer did not take over within ${seconds(Math.min(now - ms, WATCH_MS))} s.`,
         evidence,
       ),
     ]
@@ -285,13 +285,13 @@ function judgeLoss(context: GraderContext, { balancer, ms, evidence }: Loss): Ve
     judge(outage.isShort, {
       yes: ({ atMost }) =>
         pass(
-          `${balancer} was lost. ${next.name} had the address ${seconds(next.from - lostMs)} s later, and writes through the endpoint failed for ${seconds(atMost)} s.`,
+          `${balancer} was lost. ${next.name} took over the virtual IP ${seconds(next.from - lostMs)} s later, and writes through the endpoint failed for ${seconds(atMost)} s.`,
           lines,
         ),
       no: () =>
         fail(
           'endpoint-dead',
-          `${balancer} was lost, and ${next.name} took the address ${seconds(next.from - lostMs)} s later, but no write through the endpoint succeeded for ${seconds(outage.atLeastMs)} s. Check the backend of ${next.name}.`,
+          `${balancer} went down, and ${next.name} took over the virtual IP ${seconds(next.from - lostMs)} s later, but no write through the endpoint succeeded for ${seconds(outage.atLeastMs)} s. Check the backend on ${next.name}.`,
           lines,
         ),
     }),
@@ -301,7 +301,7 @@ function judgeLoss(context: GraderContext, { balancer, ms, evidence }: Loss): Ve
 function watching(balancer: string, evidence: readonly number[]): Verdict {
   return fail(
     'still-watching',
-    `${balancer} is lost. Wait: the outage of the endpoint is measured during the first ${seconds(WATCH_MS)} s.`,
+    `${balancer} is down. Wait while the lab measures writes through the endpoint for ${seconds(WATCH_MS)} s.`,
     evidence,
   )
 }

@@ -113,7 +113,7 @@ function notFrozen(context: GraderContext): Verdict {
     (killed
       ? fail(
           'killed-not-frozen',
-          `The API server of ${killed.node} exited, and its connections ended with it. Freeze a server instead.`,
+          `The API server on ${killed.node} exited, which closed its connections. Freeze a server instead.`,
           killed.evidence,
         )
       : fail(
@@ -143,14 +143,14 @@ function sessionsHang(context: GraderContext): Verdict {
     return ms >= HANG_MS
       ? [
           pass(
-            `${freeze.server} froze with ${counted(before, 'session')}. ${BALANCER} marked it as down ${seconds(down.ms - freeze.from)} s later, and its sessions hung for another ${seconds(ms)} s.`,
+            `${freeze.server} froze with ${counted(before, 'session')}. ${BALANCER} marked it down ${seconds(down.ms - freeze.from)} s later, and its sessions hung for another ${seconds(ms)} s.`,
             evidence,
           ),
         ]
       : [
           fail(
             'not-long-enough',
-            `${freeze.server} is marked as down, and its sessions have hung for ${seconds(ms)} s. They must hang for ${seconds(HANG_MS)} s.`,
+            `${freeze.server} is marked down, and its sessions have hung for ${seconds(ms)} s. They must hang for ${seconds(HANG_MS)} s.`,
             evidence,
           ),
         ]
@@ -173,7 +173,7 @@ async function sessionsCut(context: GraderContext): Promise<Verdict> {
     if (gone && ms <= CUT_WITHIN_MS) {
       return [
         pass(
-          `${freeze.server} froze with ${counted(sessions.before, 'session')}. ${BALANCER} marked it as down ${seconds(sessions.down.ms - freeze.from)} s later and ended the sessions, so the clients could connect to another server.`,
+          `${freeze.server} froze with ${counted(sessions.before, 'session')}. ${BALANCER} marked it down ${seconds(sessions.down.ms - freeze.from)} s later and closed the sessions, so clients could reconnect to another server.`,
           evidence,
         ),
       ]
@@ -182,7 +182,7 @@ async function sessionsCut(context: GraderContext): Promise<Verdict> {
     return [
       fail(
         'sessions-hang',
-        `${freeze.server} froze and was marked as down, but its sessions hung for ${seconds(ms)} s. Make the balancer end them.`,
+        `${freeze.server} froze and was marked down, but its sessions hung for ${seconds(ms)} s. Make the balancer close them.`,
         evidence,
       ),
     ]
@@ -195,7 +195,7 @@ async function sessionsCut(context: GraderContext): Promise<Verdict> {
     return passed
   return fail(
     'not-by-the-balancer',
-    `The sessions on the frozen server ended in time, but HAProxy has not loaded a file that tells it to end them. Configure ${BALANCER} to do that by itself, and reload HAProxy.`,
+    `The frozen server’s sessions closed in time, but HAProxy has not loaded a configuration that closes them. Configure ${BALANCER} to do it automatically, and reload HAProxy.`,
     passed.evidence,
   )
 }
@@ -205,7 +205,7 @@ function silence(context: GraderContext): Promise<Verdict> {
     if (said < SILENCE_SECONDS.least || said > SILENCE_SECONDS.most) {
       return fail(
         'not-the-time',
-        'Your answer is not the time after which a Go client gives up a watch on a silent server.',
+        'That is not how long a Go client waits before it gives up on a silent server.',
       )
     }
     const longest = freezes(context)
@@ -220,11 +220,11 @@ function silence(context: GraderContext): Promise<Verdict> {
     }
     return measured + HAND_SECONDS >= said
       ? pass(
-          'The client receives nothing for 30 s, then sends a ping and waits 15 s for the answer. So it gives up after about 45 s.',
+          'After 30 s of silence, the client sends a ping and waits 15 s for the reply, so it gives up after about 45 s.',
         )
       : fail(
           'not-measured',
-          `Before you answered, the longest freeze lasted ${measured.toFixed(1)} s, which is less than your answer. Freeze an API server until kubectl gives up, and measure the time.`,
+          `When you answered, the longest freeze had lasted only ${measured.toFixed(1)} s. Keep an API server frozen until kubectl gives up, and measure the time.`,
         )
   })
 }

@@ -33,12 +33,12 @@ function findLeader(context: GraderContext): Promise<Verdict> {
     if (!holder) {
       return (
         unobservable(context, ['leases']) ??
-        fail('nobody-held-it', 'When you answered, the lease had no holder. Look again.')
+        fail('nobody-held-it', 'When you answered, the Lease had no holder. Check again.')
       )
     }
     return said.name === holder.node
-      ? pass(`When you answered, the scheduler on ${holder.node} held the lease.`, holder.evidence)
-      : fail('not-the-holder', 'When you answered, another node held the lease.')
+      ? pass(`When you answered, the scheduler on ${holder.node} held the Lease.`, holder.evidence)
+      : fail('not-the-holder', 'When you answered, another node held the Lease.')
   })
 }
 
@@ -59,16 +59,16 @@ async function firstSteps({ query, signal }: GraderContext): Promise<Verdict> {
   if (found.ok) {
     const from = found.value.data?.['from']
     if (from === 'workstation') {
-      return pass('The ConfigMap first-steps is in the namespace default, with from=workstation.')
+      return pass('The ConfigMap first-steps is in the default namespace, with from=workstation.')
     }
     return from !== undefined && /^workstation[\r\n]+$/.test(from)
       ? fail(
           'line-break',
-          'The ConfigMap first-steps is there, but the value of its key "from" ends with a line break. Store the word workstation alone.',
+          'The ConfigMap first-steps exists, but its "from" value ends with a newline. Store only the word workstation.',
         )
       : fail(
           'value-differs',
-          `The ConfigMap first-steps is there, but its key "from" ${said(from)}. Set it to workstation.`,
+          `The ConfigMap first-steps exists, but its "from" key ${said(from)}. Set it to workstation.`,
         )
   }
   if (found.status !== 404) return unanswered(found)
@@ -82,9 +82,9 @@ async function firstSteps({ query, signal }: GraderContext): Promise<Verdict> {
   return elsewhere
     ? fail(
         'other-namespace',
-        `The ConfigMap first-steps is in the namespace ${elsewhere.metadata.namespace}, not in default.`,
+        `The ConfigMap first-steps is in the ${elsewhere.metadata.namespace} namespace. Create it in default.`,
       )
-    : fail('configmap-missing', 'There is no ConfigMap named first-steps in the namespace default.')
+    : fail('configmap-missing', 'There is no ConfigMap named first-steps in the default namespace.')
 }
 
 function said(value: string | undefined): string {
@@ -132,7 +132,7 @@ function killedAndBack(context: GraderContext): Verdict {
   if (waiting) {
     return fail(
       'not-back-yet',
-      `${waiting.component} on ${waiting.node} has ended, and has not been restarted yet.`,
+      `${waiting.component} on ${waiting.node} has exited and has not been restarted yet.`,
       waiting.evidence,
     )
   }
@@ -148,7 +148,7 @@ function killedAndBack(context: GraderContext): Verdict {
   if (replaced) {
     return fail(
       'manifest-changed',
-      `The kubelet stopped ${replaced.component} on ${replaced.node} because its manifest was changed or removed. Kill the process instead, and leave its manifest as it is.`,
+      `The kubelet stopped ${replaced.component} on ${replaced.node} because its manifest was changed or removed. Kill the process instead, and leave the manifest alone.`,
       replaced.evidence,
     )
   }
@@ -162,6 +162,6 @@ function killedAndBack(context: GraderContext): Verdict {
   }
   return fail(
     'nothing-killed',
-    'No process of the control plane has been killed since the lab became ready.',
+    'No control plane process has been killed since the lab became ready.',
   )
 }

@@ -27,7 +27,7 @@ export function whileSettling(
 ): Verdict | null {
   const changed = serversOf(context).map((name) => rotation.get(name)?.ms ?? 0)
   if (context.now() - Math.max(context.history.readyMs ?? 0, ...changed) >= SETTLED_MS) return null
-  const message = `All servers are in rotation. They must stay in rotation for ${SETTLED_MS / 1000} s.`
+  const message = `All servers are in rotation. They must stay that way for ${SETTLED_MS / 1000} s.`
   return fail('settling', message)
 }
 

@@ -38,7 +38,7 @@ export function controlPlaneOff(context: GraderContext): Verdict {
         yes: (held) => {
           const failed = writes.filter(({ from, to }) => from < held.to && to > held.from)
           return pass(
-            `${CONTROL_PLANE} had no power, no write reached the API, and for ${seconds(lengthOf(held))} s every request to the application was answered.`,
+            `${CONTROL_PLANE} was off and no write reached the API, but the application served every request for ${seconds(lengthOf(held))} s.`,
             [
               ...outage.evidence,
               ...answers.evidence(held),
@@ -63,20 +63,20 @@ function notSeen(context: GraderContext, outage: FaultSpan): Verdict {
   if (failing && (answers.at(-1)?.to ?? 0) > outage.from && outage.to === Infinity) {
     return fail(
       'app-failed',
-      `${CONTROL_PLANE} is off, and requests to the application have failed for ${seconds(now - failing.from)} s (${failing.reason}). All requests must be answered for ${seconds(ANSWERS_MS)} s.`,
+      `${CONTROL_PLANE} is off, and requests to the application have been failing for ${seconds(now - failing.from)} s (${failing.reason}). Every request must succeed for ${seconds(ANSWERS_MS)} s.`,
       [...outage.evidence, ...failing.evidence],
     )
   }
   if (outage.to === Infinity || (lasted >= ANSWERS_MS && now - outage.to < TOLD_LATE_MS)) {
     return fail(
       'not-long-enough',
-      `${CONTROL_PLANE} has had no power for ${seconds(lasted)} s. The application must answer without it for ${seconds(ANSWERS_MS)} s.`,
+      `${CONTROL_PLANE} has been off for ${seconds(lasted)} s. The application must serve requests without it for ${seconds(ANSWERS_MS)} s.`,
       outage.evidence,
     )
   }
   return fail(
     'back-too-soon',
-    `${CONTROL_PLANE} was on again after ${seconds(lasted)} s. The application must answer without it for ${seconds(ANSWERS_MS)} s.`,
+    `${CONTROL_PLANE} came back after ${seconds(lasted)} s. The application must serve requests without it for ${seconds(ANSWERS_MS)} s.`,
     outage.evidence,
   )
 }
@@ -89,16 +89,13 @@ function somethingElse(history: History): Verdict {
     .findLast(({ exitMs }) => exitMs !== null)
   if (ended?.exitMs != null && ended.exitMs >= (last?.ms ?? 0)) return onlyTheApiServer(ended)
   if (last) return otherFault(history, last, ended)
-  return fail(
-    'still-on',
-    `${CONTROL_PLANE} has had power since the lab became ready. Power it off.`,
-  )
+  return fail('still-on', `${CONTROL_PLANE} has been on since the lab became ready. Power it off.`)
 }
 
 function onlyTheApiServer(run: Run): Verdict {
   return fail(
     'only-the-api-server',
-    `kube-apiserver on ${CONTROL_PLANE} exited, but the machine and everything else on it continued. Power off the machine.`,
+    `kube-apiserver on ${CONTROL_PLANE} exited, but the rest of the node kept running. Power off the whole node.`,
     run.evidence,
   )
 }
@@ -111,7 +108,7 @@ function otherFault(
   const [node = '', component] = target.split('/')
   if (node === CONTROL_PLANE && component !== undefined && ended) return onlyTheApiServer(ended)
   if (node === CONTROL_PLANE && component === undefined) {
-    const nothing = `${CONTROL_PLANE} has power. Power it off.`
+    const nothing = `${CONTROL_PLANE} is still on. Power it off.`
     return powerKept(history, 'not-powered-off', (each) => each === CONTROL_PLANE, nothing)
   }
   return isWorker(node) && fault === 'power-off'
@@ -120,5 +117,5 @@ function otherFault(
         `You powered off ${node}, which is a worker. Power off ${CONTROL_PLANE} instead.`,
         evidence,
       )
-    : fail('still-on', `${CONTROL_PLANE} has had power since the lab became ready. Power it off.`)
+    : fail('still-on', `${CONTROL_PLANE} has been on since the lab became ready. Power it off.`)
 }

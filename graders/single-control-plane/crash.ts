@@ -40,7 +40,7 @@ export function crashRestarted(context: GraderContext): Verdict {
   for (const { run, outage, next } of found) {
     if (!outage || next?.startMs == null || next.startMs >= outage.to) continue
     return pass(
-      `The web server of ${podOf(run)} on ${run.node} ended. The kubelet restarted it ${seconds(next.startMs - run.exitMs)} s later, without an API server.`,
+      `The web server in ${podOf(run)} on ${run.node} exited. The kubelet restarted it ${seconds(next.startMs - run.exitMs)} s later, without an API server.`,
       [...outage.evidence, ...run.evidence, ...next.evidence],
     )
   }
@@ -51,7 +51,7 @@ export function crashRestarted(context: GraderContext): Verdict {
   if (lost && lost.from > (last?.run.exitMs ?? 0)) {
     return fail(
       'worker-lost',
-      `${lost.node} lost power, and everything on it stopped. Crash only one web server, and leave its worker running.`,
+      `${lost.node} lost power, so everything on it stopped. Crash only one web server, and leave its worker running.`,
       lost.evidence,
     )
   }
@@ -69,18 +69,18 @@ function notRestarted({
   readonly outage: FaultSpan | undefined
   readonly next: Run | undefined
 }): Verdict {
-  const who = `The web server of ${podOf(run)} on ${run.node} ended`
+  const who = `The web server in ${podOf(run)} on ${run.node} exited`
   if (!outage) {
     return fail(
       'control-plane-on',
-      `${who}, but ${CONTROL_PLANE} was on at that time. Crash one while ${CONTROL_PLANE} is off.`,
+      `${who}, but ${CONTROL_PLANE} was on at the time. Crash one while ${CONTROL_PLANE} is off.`,
       run.evidence,
     )
   }
   return next
     ? fail(
         'back-with-help',
-        `${who}, but was restarted only after ${CONTROL_PLANE} was on again.`,
+        `${who}, but did not restart until ${CONTROL_PLANE} was back.`,
         run.evidence,
       )
     : fail('not-back-yet', `${who} and has not been restarted yet.`, run.evidence)

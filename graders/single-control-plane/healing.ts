@@ -66,12 +66,12 @@ export function healed(context: GraderContext): Verdict {
   return worker.to === Infinity
     ? fail(
         'healing',
-        `${CONTROL_PLANE} has been on again for ${seconds(context.now() - plane.to)} s, and ${worker.node} is still off. Wait until a new Pod of web has replaced the lost one and is ready.`,
+        `${CONTROL_PLANE} has been back for ${seconds(context.now() - plane.to)} s, and ${worker.node} is still off. Wait until the replacement web Pod is ready.`,
         evidence,
       )
     : fail(
         'worker-came-back',
-        `${worker.node} was on again before its Pod was replaced. Leave it off until a new Pod on the other worker is ready.`,
+        `${worker.node} came back before its Pod was replaced. Leave it off until a new Pod on the other worker is ready.`,
         evidence,
       )
 }

@@ -38,7 +38,7 @@ export function lostPodMissing(context: GraderContext): Verdict {
     if (!seen.some((part) => lengthOf(part) >= MISSING_MS)) continue
     if (newcomers(history, { worker, plane }).length > 0) continue
     return pass(
-      `${worker.node} and ${CONTROL_PLANE} were off together for ${seconds(lengthOf(both))} s. In that time, no other Pod of web was started.${toldByUsers(history, both)}`,
+      `${worker.node} and ${CONTROL_PLANE} were off together for ${seconds(lengthOf(both))} s. No new web Pod started in that time.${toldByUsers(history, both)}`,
       [...plane.evidence, ...worker.evidence],
     )
   }
@@ -50,7 +50,7 @@ export function lostPodMissing(context: GraderContext): Verdict {
     const to = Math.min(worker.to, plane.to)
     const [started] = newcomers(history, last)
     if (started) {
-      const message = `${podOf(started)} was started on ${started.node} while ${worker.node} and ${CONTROL_PLANE} were off. Without a control plane, only you can have started it.`
+      const message = `${podOf(started)} was started on ${started.node} while ${worker.node} and ${CONTROL_PLANE} were off. With no control plane, it must have been started by hand.`
       return fail('started-by-hand', message, started.evidence)
     }
     const lasted = seconds(Math.min(to, now) - worker.from)
@@ -78,7 +78,7 @@ export function lostPodMissing(context: GraderContext): Verdict {
         history,
         'no-worker-lost',
         isWorker,
-        `No worker has lost power yet. Power off one while ${CONTROL_PLANE} is off.`,
+        `No worker has lost power yet. Power one off while ${CONTROL_PLANE} is off.`,
       )
 }
 
@@ -86,7 +86,7 @@ export function lostPodMissing(context: GraderContext): Verdict {
 function toldByUsers(history: History, window: Interval): string {
   const inside = history.app(APP).filter(({ from, to }) => from < window.to && to > window.from)
   return inside.some(({ ok }) => ok) && inside.some(({ ok }) => !ok)
-    ? ' The Service continued to send requests to the lost Pod: some were answered, some were not.'
+    ? ' The Service kept routing to the lost Pod, so some requests failed.'
     : ''
 }
 

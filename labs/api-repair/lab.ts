@@ -24,30 +24,29 @@ export const lab = defineLab({
   tasks: [
     {
       id: 'bad-flag',
-      title:
-        'Repair the API server that does not start because of a flag, and keep it ready for 30 s',
+      title: 'Fix the API server with the unknown flag, and keep it ready for 30 s',
       points: 1,
       kind: 'do',
       hints: repairHints([
-        'One of the three API servers exits within a second of its start. What does it print last?',
-        'On each node, run crictl ps -a --name kube-apiserver, and crictl logs ID for a container that exited. The log names the flag that the API server does not know.',
-        `The flag lacks an s at its end. On that node, run: sed -i 's/--enable-admission-plugin=/--enable-admission-plugins=/' ${MANIFEST}`,
+        'One of the three API servers exits within a second of starting. What is the last thing it logs?',
+        'On each node, run crictl ps -a --name kube-apiserver, then crictl logs ID on an exited container. The log names the unknown flag.',
+        `The flag is missing its final s. On that node, run: sed -i 's/--enable-admission-plugin=/--enable-admission-plugins=/' ${MANIFEST}`,
       ]),
     },
     {
       id: 'wrong-etcd',
-      title: 'Repair the API server that cannot connect to etcd, and keep it ready for 30 s',
+      title: 'Fix the API server that cannot reach etcd, and keep it ready for 30 s',
       points: 1,
       kind: 'do',
       hints: repairHints([
         'One of the three API servers starts, waits, and exits after about 20 s. What is it waiting for?',
-        "crictl logs shows the address to which it could not connect. Compare the port with that of the node's etcd: grep listen-client-urls /etc/kubernetes/manifests/etcd.yaml",
+        "crictl logs shows the address it could not reach. Compare that port with the one the node's etcd listens on: grep listen-client-urls /etc/kubernetes/manifests/etcd.yaml",
         `Two digits of the port are swapped. On that node, run: sed -i 's/127.0.0.1:2397/127.0.0.1:2379/' ${MANIFEST}`,
       ]),
     },
     {
       id: 'expired-certificate',
-      title: 'Repair the API server that clients no longer trust, and keep it ready for 30 s',
+      title: 'Fix the API server that clients no longer trust, and keep it ready for 30 s',
       points: 1,
       kind: 'do',
       hints: {
@@ -57,7 +56,7 @@ export const lab = defineLab({
           SIGN_ANEW,
         ]),
         'certificate-refused': [
-          'The API server answers, but clients that check its certificate close the connection. What is wrong with the certificate?',
+          'The API server responds, but clients that verify its certificate close the connection. What is wrong with the certificate?',
           `On that node, openssl x509 -in ${PKI}/apiserver.crt -noout -enddate shows when the certificate expires.`,
           SIGN_ANEW,
         ],
@@ -71,14 +70,14 @@ function repairHints(own: readonly [string, string, string]): Record<string, str
     'keeps-ending': [...own],
     'not-ready': [...own],
     'not-long-enough': [
-      'The API server is ready now. It must stay ready for 30 s, without a restart.',
+      'The API server is ready now. It must stay ready for 30 s without a restart.',
       'If it does not stay ready, look at journalctl -u kubelet and crictl logs on that node.',
       'Wait.',
     ],
     'address-of-another': [
-      "Each node's manifest contains the address of that node. Was this manifest copied from another node?",
-      `On each node, run grep -e advertise-address -e host: ${MANIFEST} and check that the addresses are those of the node.`,
-      `On the node whose manifest contains the address of another node, run: sed -i 's/ADDRESS-OF-THE-OTHER-NODE/ADDRESS-OF-THIS-NODE/' ${MANIFEST}`,
+      "Each node's manifest contains that node's own address. Was this manifest copied from another node?",
+      `On each node, run grep -e advertise-address -e host: ${MANIFEST} and check that the addresses belong to that node.`,
+      `On the node with the wrong address in its manifest, run: sed -i 's/ADDRESS-OF-THE-OTHER-NODE/ADDRESS-OF-THIS-NODE/' ${MANIFEST}`,
     ],
     '*': [...own],
   }

@@ -16,7 +16,7 @@ export const lab = defineLab({
   tasks: [
     {
       id: 'sessions-hang',
-      title: 'Freeze an API server that has sessions, and see them hang for 10 s',
+      title: 'Freeze an API server with open sessions, and watch them hang for 10 s',
       points: 1,
       kind: 'do',
       hints: {
@@ -26,18 +26,18 @@ export const lab = defineLab({
           'Run lab freeze cp-2/kube-apiserver, and leave the server frozen.',
         ],
         'killed-not-frozen': [
-          'When a process ends, the kernel closes its connections, so the clients notice immediately.',
+          'When a process exits, the kernel closes its connections, so clients find out immediately.',
           'Freeze the server instead: lab freeze NODE/kube-apiserver',
           'Run lab freeze cp-2/kube-apiserver, and leave the server frozen.',
         ],
         'no-sessions': [
-          'No client had a session on that server when it froze, so no session could hang.',
+          'No client had a session on that server when it froze, so there was nothing to hang.',
           'Open some sessions. The balancer sends each new connection to the next server, so three watches reach all three.',
           'Run lab thaw NODE/kube-apiserver, then for i in 1 2 3; do kubectl get nodes -w >/dev/null & done, and freeze the server again.',
         ],
         'not-long-enough': [
-          'The server is frozen, and its sessions hang. Leave it like that.',
-          'The sessions must hang for ten seconds after the balancer has marked the server as down.',
+          'The server is frozen, and its sessions are hanging. Leave it frozen.',
+          'The sessions must hang for 10 s after the balancer marks the server down.',
           'Wait.',
         ],
         '*': ['lab freeze cp-2/kube-apiserver'],
@@ -45,47 +45,46 @@ export const lab = defineLab({
     },
     {
       id: 'silence',
-      title: 'For how many seconds was kubectl silent, from the freeze to the end of its watch?',
+      title: 'How many seconds did kubectl hang on the frozen server?',
       points: 1,
       kind: 'question',
       hints: {
         unanswered: [
-          'Start a watch at one API server, freeze that server, and measure the time until kubectl gives up.',
-          'Run time kubectl --server https://cp-2:6443 get nodes -w, and immediately after that in another terminal: lab freeze cp-2/kube-apiserver',
-          'Run lab answer silence SECONDS, with the seconds that the command time printed as real.',
+          'Start a watch on one API server, freeze that server, and time how long kubectl takes to give up.',
+          'Run time kubectl --server https://cp-2:6443 get nodes -w, then right away in another terminal: lab freeze cp-2/kube-apiserver',
+          'Run lab answer silence SECONDS, with the seconds from the "real" line of the output.',
         ],
         'not-measured': [
-          'No API server in this lab has been frozen for as long as your answer says.',
-          'Measure the time: start a watch at one of the API servers, and freeze that server immediately after that.',
-          'Run time kubectl --server https://cp-2:6443 get nodes -w, and immediately after that in another terminal: lab freeze cp-2/kube-apiserver',
+          'No API server in this lab has been frozen for that long.',
+          'To measure it, start a watch on one API server and freeze that server right away.',
+          'Run time kubectl --server https://cp-2:6443 get nodes -w, then right away in another terminal: lab freeze cp-2/kube-apiserver',
         ],
         'not-the-time': [
-          'When Go’s HTTP/2 client has received nothing for 30 s, it sends a ping and waits 15 s for the answer.',
+          'After 30 s of silence, Go’s HTTP/2 client sends a ping and waits 15 s for the reply.',
           'Start the watch before the freeze, and measure how long that same watch lasts.',
-          '30 s and 15 s are 45 s: lab answer silence 45',
+          '30 s plus 15 s is 45 s: lab answer silence 45',
         ],
         '*': ['Answer with a number of seconds, such as 12.'],
       },
     },
     {
       id: 'sessions-cut',
-      title:
-        'Let the balancer end the sessions of a server that it marks as down, and freeze a server again',
+      title: 'Make HAProxy close a failed server’s sessions, then freeze a server again',
       points: 2,
       kind: 'do',
       hints: {
         'not-frozen': [
-          'First make the balancer end the sessions of a server that is down. Then freeze a server again.',
+          'First configure HAProxy to close sessions when it marks a server down. Then freeze a server again.',
           'On lb-1, add on-marked-down shutdown-sessions at the end of the default-server line in /etc/haproxy/haproxy.cfg.',
           'ssh lb-1 "sed -i \'/default-server/s/$/ on-marked-down shutdown-sessions/\' /etc/haproxy/haproxy.cfg && systemctl reload haproxy", then lab freeze cp-2/kube-apiserver',
         ],
         'sessions-hang': [
-          'The balancer marked the frozen server as down, but left its sessions open.',
-          'HAProxy closes these sessions only if the option on-marked-down shutdown-sessions is set. A new option takes effect after a reload.',
+          'The balancer marked the frozen server down but left its sessions open.',
+          'HAProxy only closes them if on-marked-down shutdown-sessions is set. Remember to reload after you add it.',
           'ssh lb-1 "sed -i \'/default-server/s/$/ on-marked-down shutdown-sessions/\' /etc/haproxy/haproxy.cfg && systemctl reload haproxy", then lab thaw NODE/kube-apiserver, and freeze the server again',
         ],
         'killed-not-frozen': [
-          'When a process ends, the kernel closes its connections. So this does not show whether the balancer would have closed them.',
+          'When a process exits, the kernel closes its connections, so killing it does not test the balancer.',
           'Freeze the server instead: lab freeze NODE/kube-apiserver',
           'lab freeze cp-2/kube-apiserver',
         ],
@@ -95,11 +94,11 @@ export const lab = defineLab({
           'Run lab thaw NODE/kube-apiserver, then for i in 1 2 3; do kubectl get nodes -w >/dev/null & done, and freeze the server again.',
         ],
         'not-by-the-balancer': [
-          'At night nobody is there to end the sessions by hand.',
-          'Add on-marked-down shutdown-sessions to the line default-server, and run systemctl reload haproxy.',
+          'Closing the sessions by hand does not count. HAProxy has to do it automatically.',
+          'Add on-marked-down shutdown-sessions to the default-server line, and run systemctl reload haproxy.',
         ],
         '*': [
-          'Add on-marked-down shutdown-sessions to the default-server line, reload HAProxy, and run lab freeze once more.',
+          'Add on-marked-down shutdown-sessions to the default-server line, reload HAProxy, and run lab freeze again.',
         ],
       },
     },

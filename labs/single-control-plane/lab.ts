@@ -15,44 +15,44 @@ export const lab = defineLab({
   tasks: [
     {
       id: 'control-plane-off',
-      title: 'Power off cp-1, and watch the application for 15 seconds',
+      title: 'Power off cp-1 and watch the application for 15 seconds',
       points: 1,
       kind: 'do',
       hints: {
         'still-on': [
-          'kubectl talks to the API server. Which machine of this cluster runs the API server?',
-          'You can power off each machine on the map, or with the command lab.',
+          'kubectl talks to the API server. Which node runs it?',
+          'You can power off any node from the map, or with the lab command.',
           'Run lab power-off cp-1, then wait 15 seconds.',
         ],
         'only-the-api-server': [
           'You stopped only the API server. etcd, the scheduler and the controller manager are still running.',
-          'In this task, the whole machine must be lost, with everything that runs on it.',
-          'If you moved the manifest of the API server, move it back. Then run: lab power-off cp-1',
+          'For this task, the whole node has to go down.',
+          'If you moved the API server manifest, move it back. Then run: lab power-off cp-1',
         ],
         'not-powered-off': [
-          'You caused another fault. In this task, the machine must lose power.',
-          'Undo the other fault first: run lab plug cp-1 or lab thaw cp-1.',
+          'You injected a different fault. For this task, the node has to lose power.',
+          'Revert that fault first: run lab plug cp-1 or lab thaw cp-1.',
           'lab power-off cp-1',
         ],
         'worker-off': [
           'You powered off a worker, but this task is about the control plane.',
-          'Power the worker on with lab power-on NODE, and power off the control-plane node instead.',
+          'Power the worker back on with lab power-on NODE, and power off the control plane node instead.',
           'lab power-off cp-1',
         ],
         'not-long-enough': [
           'cp-1 is off. Leave it off.',
           'While you wait, send a request to the application: curl http://w-1:30080/',
-          'Wait until the application has answered for 15 seconds without the control plane.',
+          'Wait until the application has served requests for 15 seconds without the control plane.',
         ],
         'back-too-soon': [
           'cp-1 was off, but not for long enough.',
-          'Leave cp-1 off until a task asks you to bring it back.',
+          'Leave cp-1 off until a task tells you to bring it back.',
           'Run lab power-off cp-1, then wait 15 seconds.',
         ],
         'app-failed': [
-          'The application does not answer every request. Is another machine off, too?',
-          'Both workers must be on: run lab power-on w-1 and lab power-on w-2. Their Pods can start again only while cp-1 is on.',
-          'Run lab power-on for all machines, and wait until curl http://w-1:30080/ answers. Then run: lab power-off cp-1',
+          'Some requests to the application are failing. Is another node also off?',
+          'Both workers must be on: run lab power-on w-1 and lab power-on w-2. Their Pods can only restart while cp-1 is on.',
+          'Run lab power-on for every node, and wait until curl http://w-1:30080/ succeeds. Then run: lab power-off cp-1',
         ],
         '*': ['Run lab power-off cp-1, then wait 15 seconds.'],
       },
@@ -64,28 +64,28 @@ export const lab = defineLab({
       kind: 'do',
       hints: {
         'nothing-crashed': [
-          'The containers of a Pod are processes on a worker. On the worker, you can kill them without the API.',
-          'ssh w-1 pgrep -a halab-web shows the web server of the Pod on w-1.',
+          'Containers are just processes on a worker, so you can kill them there without the API.',
+          'ssh w-1 pgrep -a halab-web shows the web server process on w-1.',
           'While cp-1 is off: ssh w-1 pkill -KILL -o halab-web',
         ],
         'control-plane-on': [
-          'The web server was restarted while the control plane was on. So you cannot tell whether a restart needs a control plane.',
+          'The web server restarted while the control plane was up, which does not show whether a restart needs it.',
           'Crash a web server again while cp-1 is off.',
           'Run lab power-off cp-1, then: ssh w-1 pkill -KILL -o halab-web',
         ],
         'worker-lost': [
-          'You powered off a whole machine. In this task, only one process must end, and its machine must keep running.',
+          'You powered off a whole node. For this task, kill one process and leave its node running.',
           'Use ssh to log in to the other worker, and kill the web server there.',
           'ssh w-1 pkill -KILL -o halab-web',
         ],
         'not-back-yet': [
-          'The kubelet restarts a container that ended: the first time immediately, later after 10, 20 and 40 seconds.',
-          'The log of the kubelet shows its restarts: ssh w-1 journalctl -u kubelet -n 20 --no-pager',
-          'Wait a moment, or crash the web server of the other worker.',
+          'The kubelet restarts a crashed container immediately the first time, then backs off for 10, 20 and 40 seconds.',
+          'The kubelet log shows the restarts: ssh w-1 journalctl -u kubelet -n 20 --no-pager',
+          'Wait a moment, or crash the web server on the other worker.',
         ],
         'back-with-help': [
-          'cp-1 was on again before the web server was restarted.',
-          'Only a restart while cp-1 is off shows that the kubelet does not need the control plane for it.',
+          'cp-1 came back before the web server restarted.',
+          'To show that the kubelet does this on its own, the restart has to happen while cp-1 is off.',
           'Run lab power-off cp-1, then: ssh w-1 pkill -KILL -o halab-web',
         ],
         '*': ['While cp-1 is off: ssh w-1 pkill -KILL -o halab-web'],
@@ -93,17 +93,17 @@ export const lab = defineLab({
     },
     {
       id: 'lost-pod-missing',
-      title: 'Lose a worker while cp-1 is off, and watch the application for 20 seconds',
+      title: 'Power off a worker while cp-1 is off, and watch the application for 20 seconds',
       points: 1,
       kind: 'do',
       hints: {
         'no-worker-lost': [
-          'The kubelet restarts a crashed container. What happens if the kubelet is gone, too?',
+          'The kubelet restarts a crashed container. What happens if the kubelet itself is gone?',
           'Power off one of the workers while cp-1 is off.',
           'Run lab power-off w-2, then wait 20 seconds.',
         ],
         'control-plane-on': [
-          'You powered off a worker while cp-1 was on. In this task, cp-1 must be off first.',
+          'You powered off a worker while cp-1 was on. For this task, cp-1 has to go down first.',
           'Run lab power-on NODE for the worker, and wait until its Pod is running again. Then power off cp-1 first.',
           'Run lab power-off cp-1, then: lab power-off w-2',
         ],
@@ -113,7 +113,7 @@ export const lab = defineLab({
           'Wait until both have been off for 20 seconds.',
         ],
         'back-too-soon': [
-          'One of the two machines was on again too early.',
+          'One of the two nodes came back too early.',
           'cp-1 and the worker must be off together for 20 seconds.',
           'Run lab power-off cp-1, then lab power-off w-2, and wait 20 seconds.',
         ],
@@ -127,7 +127,7 @@ export const lab = defineLab({
     },
     {
       id: 'healed',
-      title: 'Bring back cp-1 alone, and watch the nodes and the Pods',
+      title: 'Bring back only cp-1, and watch the nodes and Pods',
       points: 1,
       kind: 'do',
       hints: {
@@ -142,13 +142,13 @@ export const lab = defineLab({
           'lab power-on cp-1',
         ],
         healing: [
-          'The control plane is on again. It needs some time to notice that a node is missing.',
+          'The control plane is back. It takes a while to detect that a node is down.',
           'Watch it: kubectl get nodes,pods -o wide',
-          'Wait about a minute. The restarted controller manager has to wait 15 s until its old lease has expired. It notices the loss of the node after 20 s more, and the Pod is replaced 10 s after that.',
+          'Wait about a minute. The restarted controller manager waits 15 s for its old Lease to expire. It marks the node NotReady 20 s later, and replaces the Pod 10 s after that.',
         ],
         'worker-came-back': [
-          'The worker is on again, and its Pod is running there again, so nothing had to be replaced.',
-          'Power off cp-1 and the worker once more. Then power on only cp-1.',
+          'The worker came back and restarted its Pod, so there was nothing to replace.',
+          'Power off cp-1 and the worker again. Then power on only cp-1.',
           'Run lab power-off cp-1 and lab power-off w-2, wait 20 seconds, then run: lab power-on cp-1',
         ],
         '*': ['Run lab power-on cp-1, and wait for about a minute.'],
@@ -156,24 +156,24 @@ export const lab = defineLab({
     },
     {
       id: 'replacement',
-      title: 'Which Pod took the place of the lost one?',
+      title: 'Which Pod replaced the lost one?',
       points: 1,
       kind: 'question',
       hints: {
         unanswered: [
-          'Compare the ages of the Pods: kubectl get pods -o wide',
-          'The new Pod is the youngest Pod of web, and it runs on the remaining worker.',
+          'Compare the Pod ages: kubectl get pods -o wide',
+          'The replacement is the newest web Pod, and it runs on the remaining worker.',
           'lab answer replacement NAME, with the name that kubectl get pods shows.',
         ],
         'nothing-replaced-yet': [
           'When you answered, no Pod had been replaced.',
-          'The lost Pod is replaced after cp-1 is on again, while the worker stays off.',
-          'Do the tasks before this one, then look: kubectl get pods -o wide',
+          'The lost Pod is replaced once cp-1 is back, as long as the worker stays off.',
+          'Finish the earlier tasks, then run: kubectl get pods -o wide',
         ],
         'not-the-replacement': [
           'That Pod did not replace the lost one. When was it created?',
-          'Compare the ages of the Pods: kubectl get pods --sort-by=.metadata.creationTimestamp',
-          'The new Pod is in the last line of kubectl get pods --sort-by=.metadata.creationTimestamp',
+          'Compare the Pod ages: kubectl get pods --sort-by=.metadata.creationTimestamp',
+          'The new Pod is on the last line of kubectl get pods --sort-by=.metadata.creationTimestamp',
         ],
         '*': ['Answer with the name of a Pod, as kubectl get pods shows it.'],
       },
