@@ -1,3 +1,4 @@
+import { SYNC_MS } from '../../labs/slow-motion/limits.ts'
 import { type Figure, chain } from '../../src/site/figures/index.ts'
 
 export const figure: Figure = chain({
@@ -5,20 +6,22 @@ export const figure: Figure = chain({
   asides: 'What breaks the chain',
   links: [
     {
-      name: 'Root cause',
-      note: 'Each fsync on one etcd member takes 0.3 s',
-      tone: 'bad',
+      name: 'Trigger',
+      note: `One etcd member’s disk slows down to ${SYNC_MS / 1000} s per fsync`,
+      tone: 'warn',
       aside: 'A dedicated disk, and an fsync alert per member',
     },
     {
-      note: 'Its heartbeats are late but arrive, so there is no election',
+      note: 'Its heartbeats still arrive. If it is the leader, every write waits for it',
       aside: '`etcdctl move-leader`',
     },
-    { note: 'Its API server waits for it. If it leads, every write does' },
+    { note: 'Leader or not, it slows down the API server on its node' },
     {
-      note: 'The TCP check passes, so the server stays in rotation',
-      aside: 'Stop the member, and check `/readyz`',
+      name: 'Root cause',
+      note: 'Nothing takes that server out: it passes the load balancer’s TCP check, and stays in the `kubernetes` Service',
+      tone: 'bad',
+      aside: 'Stop that API server. Taking it out of rotation does not help Pods',
     },
-    { name: 'Symptom', note: 'Requests are slow or time out', tone: 'warn' },
+    { name: 'Symptom', note: 'API requests are slow or time out', tone: 'warn' },
   ],
 })
