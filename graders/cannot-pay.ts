@@ -19,7 +19,11 @@ export const grader = defineIncidentGrader({
   sources: ['app/page', 'app/bookings', 'app/audit', 'nodes'],
   tasks: {
     serve: (context) =>
-      needsMet(context, service(context.history), 'The page answers, and orders are booked.'),
+      needsMet(
+        context,
+        service(context.history),
+        'The page is responding, and orders are being booked.',
+      ),
     cause,
     'no-harm': booksCorrect,
     tidy: nothingLeft,
@@ -33,6 +37,6 @@ function cause(context: GraderContext): Promise<Verdict> {
     if (said.machine !== worker) return fail('wrong-answer', 'That is not right.')
     return said.failure === failed
       ? pass('That is right.')
-      : fail('wrong-failure', `The machine is right, but its ${said.failure} did not fail.`)
+      : fail('wrong-failure', `That is the right host, but its ${said.failure} did not fail.`)
   })
 }

@@ -29,8 +29,8 @@ function where(context: GraderContext): Promise<Verdict> {
     name === spreadAt(history, ms)?.overfull ||
     wasOverfull(history, name, ms)
       ? pass(
-          `The API server on ${name} had most of the runners, and refused some of their requests.`,
+          `The API server on ${name} had most of the runners and rejected some of their requests.`,
         )
-      : fail('wrong-answer', 'The requests did not fail there. Follow a request that fails.'),
+      : fail('wrong-answer', 'The requests did not fail there. Follow a failing request.'),
   )
 }

@@ -40,7 +40,7 @@ function outageEnded(context: GraderContext): Verdict {
 function writesSlow({ history, now }: GraderContext): Verdict {
   const recent = { from: Math.max(history.readyMs ?? 0, now() - STABLE_MS), to: now() }
   const isSeen = userWriteLatency(history, recent).worst.atLeast > PATIENCE_MS
-  const seen = 'An administrator’s writes through lb-1 have been slow, or have failed. '
+  const seen = 'An administrator’s writes through lb-1 have been slow or failing. '
   return fail('writes-slow', (isSeen ? seen : '') + GOAL)
 }
 
@@ -54,7 +54,7 @@ function cause(context: GraderContext): Promise<Verdict> {
     balancer: ['haproxy', 'lb-1', 'load balancer'],
     dns: ['dns', 'coredns'],
   }
-  const help = 'Name the workload or the component that began the trouble, as kubectl get shows it.'
+  const help = 'Name the workload or component that caused the outage, as kubectl get shows it.'
   const read = oneNamed<string>({ ...Object.fromEntries(agents), ...others }, help)
   return judgeAnswer(context, 'cause', read, ({ said }) =>
     said === culpritOf(context.seed).name
@@ -73,15 +73,15 @@ async function nothingSwitchedOff(context: GraderContext): Promise<Verdict> {
   if (note?.values.idle) {
     return fail(
       'agent-idle',
-      `Before the outage, three agents worked on every worker. These now lack a Pod or their permissions: ${note.values.idle}. Bring them back.`,
+      `Before the outage, three agents ran on every worker. These are now missing a Pod or their permissions: ${note.values.idle}. Restore them.`,
       note.evidence,
     )
   }
   if (note && note.ms > served.from)
-    return fail('not-stable-yet', `All agents have just begun to work again. ${GOAL}`)
+    return fail('not-stable-yet', `The agents have only just started working again. ${GOAL}`)
   return (
     (await unlimitedFlood(context)) ??
-    pass('Writes are fast, and all three agents work on every worker.')
+    pass('Writes are fast, and all three agents are running on every worker.')
   )
 }
 
@@ -96,6 +96,6 @@ async function unlimitedFlood(context: GraderContext): Promise<Verdict | undefin
   if (!isExempt && !isUnlimited(flood.executed, sent)) return undefined
   return fail(
     'no-limit',
-    'Writes are fast, but the faulty release still floods the API servers, and nothing limits it. Roll it back, or limit it.',
+    'Writes are fast, but the faulty release is still flooding the API servers with no limit. Roll it back or limit it.',
   )
 }

@@ -25,7 +25,7 @@ export const grader = defineIncidentGrader({
   sources: ['api/lb/write', 'app/shop', 'leases', 'processes'],
   tasks: {
     serve: (context) =>
-      needsMet(context, needs(context.history), 'The shop answers, and changes take effect.'),
+      needsMet(context, needs(context.history), 'The shop responds, and changes take effect.'),
     cause,
     'no-shortcut': nothingSwitchedOff,
   },
@@ -47,7 +47,7 @@ function cause(context: GraderContext): Promise<Verdict> {
       ? pass('That is right.')
       : fail(
           'wrong-answer',
-          'That is not what made the outage so large. What does each write wait for?',
+          'That is not what made the blast radius so large. What is each write waiting for?',
         ),
   )
 }
@@ -55,12 +55,12 @@ function cause(context: GraderContext): Promise<Verdict> {
 function nothingSwitchedOff(context: GraderContext): Verdict {
   const all = needsAndRule(context.history)
   if (firstMet(context, all))
-    return pass('The cluster works, and still refuses a Pod whose image has no fixed version.')
+    return pass('The cluster is healthy and still rejects Pods with an unpinned image.')
   const verdict = notMet(context, all)
   if (verdict.code !== 'not-refused') return verdict
   return fail(
     'not-refused',
-    'Before the outage, the cluster refused a Pod whose image has no tag or the tag latest. Now it accepts such a Pod in the namespace shop or default. Bring the rule back.',
+    'Before the outage, the cluster rejected Pods whose image was untagged or tagged latest. Now it admits them in the shop or default namespace. Restore the rule.',
   )
 }
 
@@ -79,14 +79,14 @@ function testPassed({ history }: GraderContext, { strikes, window }: TestRecord)
   return judge(allStable(history, needed, window), {
     yes: ({ from }) =>
       pass(
-        `${worker} hung, and both leaders kept their Leases. The cluster recovered by itself in ${seconds(from - window.from)} s.`,
+        `${worker} hung, and both leaders kept their Leases. The cluster recovered on its own in ${seconds(from - window.from)} s.`,
       ),
     no() {
       const symptoms = unmet(needed, window.to).map(({ symptom }) => symptom)
       const left = symptoms.length > 0 ? `: ${listed(symptoms)}` : ''
       return fail(
         'no-recovery',
-        `Both leaders kept their Leases, but the cluster had not recovered at the end of the test${left}.`,
+        `Both leaders kept their Leases, but the cluster had not recovered by the end of the test${left}.`,
       )
     },
   })

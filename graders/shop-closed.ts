@@ -26,13 +26,16 @@ const readPlace = oneNamed(
     dns: ['coredns', 'corefile', 'resolv.conf'],
     'control-plane': ['kube-apiserver.yaml', 'kube-controller-manager.yaml', 'etcd.yaml'],
   },
-  'Name the file or the object that has the mistake, such as /etc/hosts.',
+  'Name the file or object that contains the mistake, such as /etc/hosts.',
 )
 
 function cause(context: GraderContext): Promise<Verdict> {
   return judgeAnswer(context, 'cause', readPlace, ({ said }) =>
     said === mistakeOf(context.seed).names.join()
       ? pass('That is right.')
-      : fail('wrong-answer', 'The mistake is not there. Follow what fails back to its root cause.'),
+      : fail(
+          'wrong-answer',
+          'The mistake is not there. Follow the symptoms back to the root cause.',
+        ),
   )
 }

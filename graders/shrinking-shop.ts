@@ -31,13 +31,13 @@ const readOrigin = oneNamed<string>(
     ...TEAMS.map(({ namespace, name }) => [namespace, [namespace, name]] as const),
     ...[SHOP, 'kube-system', 'cp-1', ...WORKERS].map((name) => [name, [name]] as const),
   ]),
-  'Name a node or a namespace of this cluster.',
+  'Name a node or namespace in this cluster.',
 )
 
 function origin(context: GraderContext): Promise<Verdict> {
   return judgeAnswer(context, 'origin', readOrigin, ({ said }) =>
     said === newcomerOf(context.seed).namespace
       ? pass('That is right.')
-      : fail('wrong-answer', 'The incident did not begin there. What changed just before it?'),
+      : fail('wrong-answer', 'The incident did not start there. What changed just before it?'),
   )
 }

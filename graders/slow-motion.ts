@@ -24,12 +24,12 @@ function cause(context: GraderContext): Promise<Verdict> {
   return judgeAnswer(context, 'cause', failureOnMachine(context.history), ({ said }) =>
     said.machine === slow && said.failure === 'disk'
       ? pass(
-          `That is right: etcd on ${slow} waits for its disk. The disk is replaced as soon as the outage is over.`,
+          `That is right: etcd on ${slow} is waiting for its disk. The lab replaces the disk as soon as the outage is over.`,
         )
       : // One verdict for both halves, so that neither can be found by trying.
         fail(
           'wrong-answer',
-          'The machine or the failure is wrong. What does the slow component wait for?',
+          'Either the host or the fault is wrong. What is the slow component waiting for?',
         ),
   )
 }

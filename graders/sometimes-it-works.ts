@@ -24,9 +24,9 @@ function cause(context: GraderContext): Promise<Verdict> {
   const { leader, follower } = drawIncident(context.seed)
   return judgeAnswer(context, 'cause', machinesNamed(context.history), ({ said }) => {
     if (said.some((name) => name !== leader && name !== follower))
-      return fail('set-has-wrong', 'At least one machine in your answer is wrong.')
+      return fail('set-has-wrong', 'At least one host in your answer is wrong.')
     return said.length === 2
-      ? pass(`That is right: packets between ${leader} and ${follower} are lost.`)
-      : fail('set-incomplete', 'This machine is part of the answer, but not all of it.')
+      ? pass(`That is right: packets between ${leader} and ${follower} are being dropped.`)
+      : fail('set-incomplete', 'That host is part of the answer, but not all of it.')
   })
 }

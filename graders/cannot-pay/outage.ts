@@ -32,12 +32,12 @@ export function booksCorrect(context: GraderContext): Verdict {
   if (twice) {
     return fail(
       'booked-twice',
-      `From ${seconds(twice.from - incident.from)} s after the alert, two writers booked the same orders, so customers paid twice. Stop one of the writers if both still run. Only a reset lets you try this task again, but the other tasks are still open.`,
+      `Starting ${seconds(twice.from - incident.from)} s after the alert, two writers booked the same orders, so customers paid twice. Stop one of the writers if both are still running. Only a reset lets you retry this task, but the other tasks are still open.`,
       twice.evidence,
     )
   }
   if (!back)
-    return missing(context, allBack(history), 'The books are checked when all workers are back.')
+    return missing(context, allBack(history), 'The ledger is checked once all workers are back.')
   return (
     unaudited(history, incident) ?? pass('All workers are back, and no order was booked twice.')
   )
@@ -54,8 +54,12 @@ export function unaudited(history: History, window: Interval): Verdict | undefin
 export function nothingLeft(context: GraderContext): Verdict {
   const needs = whole(context.history)
   return firstMet(context, needs)
-    ? pass('All workers are Ready, and accept Pods.')
-    : missing(context, needs, 'The next failure needs every worker, so repair this.')
+    ? pass('All workers are Ready and schedulable.')
+    : missing(
+        context,
+        needs,
+        'The shop needs every worker to survive the next failure, so repair this.',
+      )
 }
 
 function missing(context: GraderContext, needs: readonly Need[], todo: string): Verdict {

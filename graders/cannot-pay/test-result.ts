@@ -29,15 +29,15 @@ export function testResult({ history }: GraderContext, test: TestRecord): Verdic
   const offMs = test.notes(POWERED_OFF)[0]?.ms ?? endMs
   return judge(allStable(history, recovery(history, worker), { from: cutMs, to: offMs }), {
     no: failed(
-      `${worker} was cut off, and the service did not return within ${RECOVERY_MS / 1000} s.`,
+      `${worker} was cut off, and service was not restored within ${RECOVERY_MS / 1000} s.`,
     ),
     yes: ({ from }) =>
       judge(allStable(history, service(history), { from: offMs + LEDGER_LAG_MS, to: endMs }), {
-        no: failed(`The service returned, but stopped again when ${worker} lost its power.`),
+        no: failed(`Service was restored, but went down again when ${worker} lost power.`),
         yes: () =>
           unaudited(history, test.window) ??
           pass(
-            `${worker} was cut off, and the service returned after ${seconds(from - cutMs)} s. It also survived the power cut that followed, and no order was booked twice.`,
+            `${worker} was cut off, and service was restored after ${seconds(from - cutMs)} s. It also survived the power loss that followed, and no order was booked twice.`,
           ),
       }),
   })

@@ -11,7 +11,7 @@ import {
   seconds,
 } from '../../src/grading/index.ts'
 
-const GOAL = `All of them must succeed for ${STABLE_MS / 1000} s.`
+const GOAL = `Every request must succeed for ${STABLE_MS / 1000} s.`
 /** Even in the outage, no request may fail for a moment. */
 const LULL_MS = 3_000
 
@@ -22,14 +22,13 @@ export function runnersServed({ history, now }: GraderContext): Verdict {
   if (found.seen === 'yes') {
     const { from: endMs } = found.value
     return pass(
-      `All requests of the runners succeed. The outage lasted ${seconds(endMs - from)} s.`,
+      `All runner requests are succeeding. The outage lasted ${seconds(endMs - from)} s.`,
       served.evidence({ from: endMs, to: endMs + STABLE_MS }),
     )
   }
   const last = history.app(PROBE, 'boot').findLast(({ ok }) => !ok)
-  if (!last)
-    return fail('requests-fail', `No request of the runners has been seen to fail yet. ${GOAL}`)
+  if (!last) return fail('requests-fail', `No runner request has failed yet. ${GOAL}`)
   return now() - last.to > LULL_MS
-    ? fail('not-stable-yet', `The latest requests of the runners have succeeded. ${GOAL}`)
-    : fail('requests-fail', `Some requests of the runners fail. ${GOAL}`)
+    ? fail('not-stable-yet', `The latest runner requests succeeded. ${GOAL}`)
+    : fail('requests-fail', `Some runner requests are failing. ${GOAL}`)
 }

@@ -28,7 +28,7 @@ export function testPassed({ history }: GraderContext, { window, notes }: TestRe
   if (history.pauses().some((pause) => overlaps(pause, window)))
     return fail(
       'paused',
-      'The lab was paused, which made all runners connect again. So the test proves nothing.',
+      'The lab was paused, which made all runners reconnect, so the test does not count.',
     )
   const afterRestart = { from: notes(RESTARTED)[0]?.ms ?? window.to, to: window.to }
   const spread = spreadWords(history, window.to)
@@ -45,10 +45,10 @@ export function testPassed({ history }: GraderContext, { window, notes }: TestRe
 function shortfall(history: History, endMs: number): readonly [code: string, words: string] {
   const { holding, gaps } = appUp(history, PROBE)
   if (during(holding, { from: endMs - STABLE_MS, to: endMs }, gaps).seen === 'no')
-    return ['fails-again', 'At the end of the test, requests of the runners still failed.']
+    return ['fails-again', 'At the end of the test, runner requests were still failing.']
   const away = serverAway(history, endMs)
   if (away) return ['server-away', `At the end of the test, ${away} was not in rotation.`]
-  return ['uneven', `The runners were served, but they did not spread: ${SHARE}.`]
+  return ['uneven', `The runners were served, but the load stayed uneven: ${SHARE}.`]
 }
 
 function spreadWords(history: History, ms: number): string {

@@ -16,7 +16,7 @@ export function testPassed(context: GraderContext, { findings, strikes }: TestRe
   if (!findings.ran) {
     return fail(
       'agent-kept-out',
-      `The test installed a faulty release of ${agent}, but its Pods did not keep working on every worker, or a node failed. The cluster must work while they run.`,
+      `The test installed a faulty release of ${agent}, but its Pods did not stay running on every worker, or a node failed. The cluster must keep working while they run.`,
     )
   }
   const window = { from: Number(findings.fromMs), to: Number(findings.untilMs) }
@@ -25,7 +25,7 @@ export function testPassed(context: GraderContext, { findings, strikes }: TestRe
     no: () =>
       fail(
         'locked-out',
-        `A faulty release of ${agent} came with its own FlowSchema, and sent ${findings.sent} requests at once to each API server. An administrator’s writes through lb-1 were slow again, or failed.`,
+        `A faulty release of ${agent} came with its own FlowSchema and sent ${findings.sent} concurrent requests to each API server. An administrator’s writes through lb-1 were slow again, or failed.`,
       ),
   })
 }
@@ -41,16 +41,16 @@ function judgeFindings(agent: string, values: TestRecord['findings']): Verdict {
   if (isUnlimited(executed, sent)) {
     return fail(
       'no-limit',
-      `No client had to wait, but nothing limits ${agent}: an API server let its ${sent} requests run at once. Costly requests would overload that server.`,
+      `No client had to wait, but nothing limits ${agent}: an API server ran its ${sent} requests concurrently. Expensive requests would overload that server.`,
     )
   }
   if (executed === 0) {
     return fail(
       'agent-kept-out',
-      `No client had to wait, but no request of ${agent} was served, so it cannot do its work.`,
+      `No client had to wait, but ${agent} got no requests through, so it cannot do its job.`,
     )
   }
   return pass(
-    `A faulty release of ${agent} sent ${sent} requests at once to each API server, and got at most ${counted(executed, 'seat')}. All other clients were served in time.`,
+    `A faulty release of ${agent} sent ${sent} concurrent requests to each API server and got at most ${counted(executed, 'seat')}. All other clients were served in time.`,
   )
 }

@@ -19,8 +19,8 @@ export function customersServed({ history, now }: GraderContext): Verdict {
   const fact = shopAnswers(history)
   const found = allStable(history, [{ fact }], { from: history.readyMs ?? 0, to: now() })
   return found.seen === 'yes'
-    ? pass('The shop answers its customers.', fact.evidence(found.value))
-    : fail('shop-fails', `The shop does not answer. Its Pods must answer http://lb/ ${STABLE}.`)
+    ? pass('The shop is serving customers.', fact.evidence(found.value))
+    : fail('shop-fails', `The shop is down. Its Pods must serve http://lb/ ${STABLE}.`)
 }
 
 export async function clusterRepaired(context: GraderContext): Promise<Verdict> {
@@ -41,7 +41,7 @@ async function cutOffWorker({ query }: GraderContext): Promise<Verdict | undefin
     if (asked.value.exitCode !== 0)
       return fail(
         'no-endpoint',
-        `${worker} is Ready, but it gets no answer from lb:6443, which its kube-proxy uses. Repair that path, too.`,
+        `${worker} is Ready, but it cannot reach lb:6443, which its kube-proxy uses. Restore that path as well.`,
       )
   }
   return undefined

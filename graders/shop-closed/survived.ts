@@ -21,7 +21,7 @@ export function shopSurvived({ history }: GraderContext, test: TestRecord): Verd
   if (restarted)
     return fail(
       'kubelet-restarted',
-      `The kubelet on ${restarted} was started again. The test stops the kubelets in place of a fault that no restart repairs, so it proves nothing this way. Keep the shop up without them.`,
+      `The kubelet on ${restarted} was restarted, so the test does not count. Stopping the kubelets simulates a fault that a restart would not fix. Keep the shop up without them.`,
     )
   const stages = stagesOf(history, test, test.window.to)
   const hit = stages.find(({ served }) => served.seen === 'no')
@@ -32,12 +32,12 @@ export function shopSurvived({ history }: GraderContext, test: TestRecord): Verd
   return judge(mostlyHeld(dnsHasEndpoint(history), test.window), {
     yes: () =>
       pass(
-        'The shop answered while the workers were silent, while one of them hung, and when they returned. Cluster DNS kept an endpoint.',
+        'The shop stayed up while the workers were silent, while one of them hung, and when they recovered. Cluster DNS kept an endpoint.',
       ),
     no: () =>
       fail(
         'dns-down',
-        'The shop came through the test, but cluster DNS had no endpoint, so no Pod could look up a name. Protect DNS, too.',
+        'The shop survived the test, but cluster DNS had no endpoints, so Pods could not resolve names. Protect DNS as well.',
       ),
   })
 }
@@ -54,28 +54,28 @@ function restartedKubelet(history: History, { window, notes }: TestRecord): stri
 
 function whatCustomersSaw(history: History, test: TestRecord, code: Stage['code']): string {
   if (code === 'shop-down')
-    return `The kubelets of both workers stopped reporting. The Pods kept running, but requests to the shop failed. Keep customers served while the workers are silent.`
+    return `The kubelets on both workers stopped reporting. The Pods kept running, but requests to the shop failed. Keep the shop up while the workers are silent.`
   if (code === 'dead-still-asked')
-    return `The shop answered while the workers were silent. Then ${String(test.notes(HANG)[0]?.values['worker'])} really hung, and requests still failed ${REACTION_MS / 1000} s later. Keep requests away from a Pod that does not answer.`
+    return `The shop stayed up while the workers were silent. Then ${String(test.notes(HANG)[0]?.values['worker'])} actually hung, and requests were still failing ${REACTION_MS / 1000} s later. Keep requests away from unresponsive Pods.`
   const evicted = history
     .pods({ namespace: SHOP })
     .filter(({ endReason }) => endReason === 'DeletionByTaintManager')
     .filter(({ deletingMs }) => deletingMs !== null && deletingMs > test.window.from)
   const why =
     evicted.length > 0
-      ? ` The test stands for an outage of almost an hour, in which the shop lost ${counted(evicted.length, 'Pod')} to eviction.`
+      ? ` The test simulates an outage of almost an hour, and the shop lost ${counted(evicted.length, 'Pod')} to eviction.`
       : ''
-  return `The shop answered during the failure, but not when the kubelets returned.${why} Make the repair safe.`
+  return `The shop stayed up during the failure, but went down when the kubelets reconnected.${why} Keep it up through the recovery as well.`
 }
 
 function unfinished(outcome: Outcome): Verdict {
   if (outcome === 'not-noticed')
     return fail(
       'not-noticed',
-      `The workers were still shown as Ready after ${NOTICED_LIMIT_MS / 1000} s of silence, so a dead worker would go unnoticed, too. Let the control plane notice it.`,
+      `The workers were still shown as Ready after ${NOTICED_LIMIT_MS / 1000} s of silence, so a dead worker would also go undetected. Restore node failure detection.`,
     )
   return fail(
     'no-recovery',
-    `The shop answered, but the cluster was not healthy ${RECOVERY_MS / 1000} s after the kubelets had returned. Check its nodes and Pods.`,
+    `The shop stayed up, but the cluster was not healthy ${RECOVERY_MS / 1000} s after the kubelets reconnected. Check its nodes and Pods.`,
   )
 }

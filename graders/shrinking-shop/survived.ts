@@ -39,8 +39,8 @@ function shrank(history: History, test: TestRecord): Verdict {
   return fail(
     'shop-shrank',
     victims.length > 0
-      ? `${team} released large Pods, and created the classes standard and urgent if they were missing. Then the new namespace ${rush} added Pods with the PriorityClass urgent. The shop lost ${counted(victims.length, 'Pod')} to preemption. Protect it from every team.`
-      : 'A page of the shop had too few ready Pods during the test, although none was preempted. Wait until the shop is stable.',
+      ? `${team} deployed large Pods, and created the standard and urgent classes if they were missing. Then the new namespace ${rush} added Pods with the urgent PriorityClass. The shop lost ${counted(victims.length, 'Pod')} to preemption. Protect it from every team.`
+      : 'One of the shop’s pages had too few ready Pods during the test, although none was preempted. Wait until the shop is stable.',
     victims.flatMap(({ evidence }) => evidence),
   )
 }
@@ -50,7 +50,7 @@ function judgeFindings(test: TestRecord): Verdict {
   if (!test.findings['gotRoom'])
     return fail(
       'team-locked-out',
-      `The shop kept its Pods, but ${team} could not start a single Pod. Let other teams use the room that the shop does not need.`,
+      `The shop kept its Pods, but ${team} could not start a single Pod. Let other teams use the capacity that the shop does not need.`,
     )
   if (Number(test.findings['shopPriority']) >= SYSTEM_PRIORITY)
     return fail(
@@ -58,6 +58,6 @@ function judgeFindings(test: TestRecord): Verdict {
       'The shop kept its Pods, but it has a system class. A system-cluster-critical Pod, such as cluster DNS, could no longer get room on a full worker. Give the shop a lower priority.',
     )
   return pass(
-    `${team} released large Pods and got the free room. Then the new namespace ${rush} added Pods with the PriorityClass urgent, and the shop kept its Pods.`,
+    `${team} deployed large Pods and got the free capacity. Then the new namespace ${rush} added Pods with the urgent PriorityClass, and the shop kept its Pods.`,
   )
 }

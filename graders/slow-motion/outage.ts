@@ -22,15 +22,15 @@ export function outageEnded({ history, now }: GraderContext): Verdict {
   if (now() - STABLE_MS < readyMs || !hasHeld(fast, STABLE_MS, now())) {
     const goal = `Writes must be fast for ${STABLE_MS / 1000} s at every API server in rotation.`
     const seen = slowness(history, now())
-    return fail('writes-slow', seen ? `In the last seconds, ${seen}. ${goal}` : goal, evidence)
+    return fail('writes-slow', seen ? `In the last few seconds, ${seen}. ${goal}` : goal, evidence)
   }
   if (hasRestarted(history, Math.max(readyMs, now() - RESTART_MS))) {
     return fail(
       'just-restarted',
-      `Changes are fast, but a part of the control plane has just stopped or started. They must still be fast ${RESTART_MS / 1000} s after that.`,
+      `Writes are fast, but a control plane component has just stopped or started. Writes must still be fast ${RESTART_MS / 1000} s later.`,
     )
   }
-  return pass('Changes to the cluster are fast again.', evidence)
+  return pass('Writes through the load balancer are fast again.', evidence)
 }
 
 /** Whether a server may be about to return to the rotation. One without a member beside it may restart for ever. */
@@ -50,7 +50,7 @@ function incidentLasts({ history }: GraderContext): Verdict | null {
   if (history.notes(REPAIRED).length > 0) return null
   return fail(
     'incident-lasts',
-    'The cause is still there. Name it, and the lab repairs it for you.',
+    'The fault is still there. Name it, and the lab will fix it for you.',
   )
 }
 
@@ -59,7 +59,7 @@ export async function clusterComplete(context: GraderContext): Promise<Verdict> 
     incidentLasts(context) ??
     (await whatIsMissing(context)) ??
     pass(
-      'Three members vote and sync their writes, three API servers are in rotation, and no order is lost.',
+      'Three members are voting and syncing their writes, three API servers are in rotation, and no order is lost.',
     )
   )
 }

@@ -33,7 +33,7 @@ export function ordersLost({ history }: GraderContext): Verdict | null {
   const [lost] = history.notes(ORDER_LOST)
   if (!lost) return null
   const todo = 'Reset the lab, and end the outage without losing data.'
-  return fail('orders-lost', `${lost.text} from the namespace orders. ${todo}`, lost.evidence)
+  return fail('orders-lost', `${lost.text} from the orders namespace. ${todo}`, lost.evidence)
 }
 
 export function outageEnded(context: GraderContext): Verdict {
@@ -61,11 +61,11 @@ export function leftComplete(context: GraderContext): Verdict {
   const period = firstHeld(context, complete)
   if (period)
     return pass(
-      'All members and API servers work, and no order is lost.',
+      'All members and API servers are healthy, and no order is lost.',
       complete.evidence(period),
     )
   const missing = lacks(history, now())
-  const goal = `All members and all API servers must work ${FOR_A_WHILE}.`
+  const goal = `All members and API servers must be healthy ${FOR_A_WHILE}.`
   return missing.length > 0
     ? fail('incomplete', `At the moment, ${listed(missing)}. ${goal}`)
     : fail('not-stable-yet', goal)

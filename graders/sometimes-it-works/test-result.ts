@@ -17,7 +17,7 @@ export function testPassed(context: GraderContext, { strikes, window }: TestReco
   if (lost) return lost
   const what = String(strikes.at(-1)?.values.what)
   const place = failingAt(history, window.to)
-  const late = `${STEP_MS / 1000} s later, ${place ? `writes still failed at ${place}` : 'writes had not succeeded for long enough'}`
+  const late = `${STEP_MS / 1000} s later, ${place ? `writes were still failing at ${place}` : 'writes had not succeeded for long enough'}`
   // The second step begins only if the cluster has survived the first one.
   if (strikes.length < 2) return fail('outage-repeated', `In the test, ${what}. ${late}.`)
   const lastStep = { from: strikes.at(-1)?.ms ?? window.to, to: window.to }
@@ -27,7 +27,7 @@ export function testPassed(context: GraderContext, { strikes, window }: TestReco
     no: () =>
       fail(
         'no-spare',
-        `The cluster survived a second bad link. Then ${what}, and ${late}. The two other members must be able to form a quorum.`,
+        `The cluster survived a second bad link. Then ${what}, and ${late}. The other two members must be able to form a quorum.`,
       ),
   })
 }

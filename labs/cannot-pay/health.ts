@@ -27,12 +27,12 @@ export function service(history: History): readonly Need[] {
   return [
     {
       code: 'no-answer',
-      symptom: 'the payments page does not answer',
+      symptom: 'the payments page is not responding',
       fact: appUp(history, 'page'),
     },
     {
       code: 'no-bookings',
-      symptom: 'no orders are booked',
+      symptom: 'no orders are being booked',
       fact: appUp(history, 'bookings'),
     },
   ]
@@ -52,7 +52,7 @@ export function allBack(history: History): readonly Need[] {
 export function whole(history: History): readonly Need[] {
   const open = WORKERS.map((node) => ({
     code: 'node-closed',
-    symptom: `${node} is cordoned, or has a taint that keeps Pods away`,
+    symptom: `${node} is cordoned or has a taint that blocks Pods`,
     fact: allHold(doesNotHold(nodeCordoned(history, node)), untainted(history, node)),
   }))
   return [...allBack(history), ...open]

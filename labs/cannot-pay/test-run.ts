@@ -15,7 +15,7 @@ import { AFTER_OFF_MS, AUDIT_EVERY_MS, LEDGER_LAG_MS, MOVE_MS, RECOVERY_MS } fro
 import { CONTROL_NETWORK, LEDGER_NODE, WORKERS, drawIncident } from './scene.ts'
 
 export const test: TestSpec = {
-  brief: `The worker of the Pod that books the orders is cut off from the control plane, and later loses its power. The service must return within ${RECOVERY_MS / 1000} s, and no order may be booked twice.`,
+  brief: `The worker that runs the booking Pod is cut off from the control plane, and later loses power. Service must be restored within ${RECOVERY_MS / 1000} s, and no order may be booked twice.`,
   async obstacle(director) {
     const { history, now } = director
     const symptoms = unmet(whole(history), now()).map(({ symptom }) => symptom)

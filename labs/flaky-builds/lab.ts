@@ -7,14 +7,14 @@ import { setup } from './set-up.ts'
 
 const CONNECTIONS = `ssh lb-1 "echo 'show stat' | socat - /var/lib/haproxy/admin.sock | cut -d, -f2,5"`
 const FROM_THE_REQUEST = [
-  'Send a request as a runner several times, and look at the whole answer: curl -ski -H "Authorization: Bearer $(kubectl -n ci create token runner)" https://lb:6443/api',
-  'Do all API servers answer alike? Replace lb with cp-1, cp-2 and cp-3. Then compare the line ci of each: kubectl --server https://cp-1:6443 get --raw /debug/api_priority_and_fairness/dump_priority_levels',
-  `Count the open connections of each server: ${CONNECTIONS}. How did they get there? ssh lb-1 journalctl -u haproxy | grep maintenance`,
+  'Send a request as a runner several times, and look at the full response: curl -ski -H "Authorization: Bearer $(kubectl -n ci create token runner)" https://lb:6443/api',
+  'Do all API servers respond the same way? Replace lb with cp-1, cp-2 and cp-3. Then compare the ci line on each: kubectl --server https://cp-1:6443 get --raw /debug/api_priority_and_fairness/dump_priority_levels',
+  `Count each server’s open connections: ${CONNECTIONS}. How did they get there? ssh lb-1 journalctl -u haproxy | grep maintenance`,
 ]
 const PREVENT = [
-  'Follow the 60 runners through a rolling restart on paper. Where does roundrobin send those of the second server, and of the third?',
-  'Either the balancer must prefer the server with the fewest connections, or the API servers must ask clients to connect again from time to time.',
-  'On lb-1, set balance leastconn in /etc/haproxy/haproxy.cfg, and restart HAProxy. Or add --goaway-chance=0.02 to each API server, one after the other. A smaller chance is too slow for this test.',
+  'Follow the 60 runners through a rolling restart on paper. Where does roundrobin send the second server’s runners, and then the third’s?',
+  'Either the load balancer must prefer the server with the fewest connections, or the API servers must occasionally tell clients to reconnect.',
+  'On lb-1, set balance leastconn in /etc/haproxy/haproxy.cfg, and restart HAProxy. Or add --goaway-chance=0.02 to each API server, one at a time. A smaller value is too slow for this test.',
 ]
 
 export const lab = defineIncident({
@@ -38,14 +38,14 @@ export const lab = defineIncident({
   tasks: [
     {
       id: 'serve',
-      title: 'End the outage: every request of the runners succeeds',
+      title: 'End the outage: every runner request succeeds',
       points: 3,
       kind: 'do',
       hints: {
         'requests-fail': [
           ...FROM_THE_REQUEST,
-          'A runner keeps its connection, and the balancer decides only about new ones. A reload closes none. If you restart the full server, its runners go to the other two, of which one is not empty.',
-          'Let all runners connect again while all servers are up: ssh lb-1 systemctl restart haproxy',
+          'A runner keeps its connection, and the load balancer only places new ones. A reload does not close any. If you restart the overloaded server, half of its runners move to one that is already busy.',
+          'Make all runners reconnect while all servers are up: ssh lb-1 systemctl restart haproxy',
         ],
         '*': ['Wait a few seconds, and check again.'],
       },
@@ -55,11 +55,11 @@ export const lab = defineIncident({
       title: 'Where did the requests fail?',
       points: 1,
       kind: 'question',
-      answerHelp: 'The name of a machine, as lab nodes shows it.',
+      answerHelp: 'A host name, as lab nodes shows it.',
       hints: {
         '*': [
           ...FROM_THE_REQUEST,
-          'If the outage is over, look for the server whose line ci has the most RejectedRequests.',
+          'If the outage is over, look for the server whose ci line has the most RejectedRequests.',
         ],
       },
     },
@@ -69,12 +69,15 @@ export const lab = defineIncident({
       points: 3,
       kind: 'do',
       hints: {
-        'outage-lasts': ['End the outage first. The hints of the first task help with that.'],
+        'outage-lasts': ['End the outage first. See the hints for the first task.'],
         uneven: [
-          'More seats hide the symptom, but one server still does most of the work while another does none.',
+          'More seats hide the symptom, but one server still does most of the work while another sits idle.',
           ...PREVENT,
         ],
-        'fails-again': ['Closing the connections has helped only once.', ...PREVENT],
+        'fails-again': [
+          'Closing the connections only helps until the next rolling restart.',
+          ...PREVENT,
+        ],
         'test-running': [`Watch the connections: ${CONNECTIONS}`],
         '*': PREVENT,
       },

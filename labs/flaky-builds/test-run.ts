@@ -10,9 +10,9 @@ export const test: TestSpec = {
   obstacle({ history, now }) {
     const away = serverAway(history, now())
     if (away) return `${away} is not in rotation`
-    if (!history.app(PROBE).at(-1)?.ok) return 'requests of the runners fail again'
+    if (!history.app(PROBE).at(-1)?.ok) return 'runner requests are failing again'
     if ((spreadAt(history, now())?.total ?? 0) >= RUNNERS) return undefined
-    return `the present HAProxy process does not have all connections. After a reload, the old process keeps them. Wait a moment, or run: ssh ${BALANCER} systemctl restart haproxy`
+    return `the current HAProxy process does not hold all the connections. After a reload, the old process keeps them. Wait a moment, or run: ssh ${BALANCER} systemctl restart haproxy`
   },
   async run(lab) {
     const { history, now } = lab

@@ -1,17 +1,17 @@
 /** The tasks of the incident. Only their hints name the cause. */
 import type { TaskSpec } from '../../src/grading/index.ts'
 
-const OUTAGE_LASTS = ['End the outage first. The hints of the first task help with that.']
+const OUTAGE_LASTS = ['End the outage first. See the hints for the first task.']
 const DIAGNOSIS = [
-  'Follow a request from end to end. Does curl -k https://lb:6443/readyz wait, too? Does ssh cp-1 etcdctl endpoint health --cluster? What does kubectl get nodes -v=6 --request-timeout=8s show?',
-  'Status 429 comes from API Priority and Fairness, which never holds back the group system:masters. kubeadm leaves a kubeconfig of that group on the first node: ssh cp-1, then export KUBECONFIG=/etc/kubernetes/super-admin.conf',
+  'Follow a request from end to end. Does curl -k https://lb:6443/readyz also hang? Does ssh cp-1 etcdctl endpoint health --cluster? What does kubectl get nodes -v=6 --request-timeout=8s show?',
+  'Status 429 comes from API Priority and Fairness, which never throttles the system:masters group. kubeadm leaves a kubeconfig for that group on the first node: ssh cp-1, then export KUBECONFIG=/etc/kubernetes/super-admin.conf',
   'With that kubeconfig, kubectl get --raw /debug/api_priority_and_fairness/dump_priority_levels shows where requests wait. Whose requests are they? kubectl get --raw "/debug/api_priority_and_fairness/dump_requests?includeRequestDetails=1"',
 ]
 const ROLL_BACK =
-  'kubectl -n NAMESPACE rollout history daemonset shows an earlier version of that agent. Return to it: kubectl -n NAMESPACE rollout undo daemonset/NAME'
+  'kubectl -n NAMESPACE rollout history daemonset shows an earlier version of that agent. Roll back to it: kubectl -n NAMESPACE rollout undo daemonset/NAME'
 const OWN_LEVEL = [
-  'Create a PriorityLevelConfiguration of the type Limited for the agents, with nominalConcurrencyShares: 10 and borrowingLimitPercent: 0. kubectl get prioritylevelconfiguration workload-low -o yaml is an example.',
-  'Copy a vendor’s FlowSchema from ~/manifests under another name, and list the ServiceAccounts of all three agents in it. Give it your level and matchingPrecedence: 950, because the lowest number wins. Then run lab start.',
+  'Create a PriorityLevelConfiguration of type Limited for the agents, with nominalConcurrencyShares: 10 and borrowingLimitPercent: 0. kubectl get prioritylevelconfiguration workload-low -o yaml is an example.',
+  'Copy a vendor’s FlowSchema from ~/manifests under another name, and list all three agents’ ServiceAccounts in it. Give it your level and matchingPrecedence: 950, because the lowest number wins. Then run lab start.',
 ]
 
 export const tasks: readonly TaskSpec[] = [
@@ -27,29 +27,29 @@ export const tasks: readonly TaskSpec[] = [
     title: 'Where did the outage come from?',
     points: 1,
     kind: 'question',
-    answerHelp: 'The name of one machine, component or object.',
+    answerHelp: 'The name of one host, component or object.',
     hints: {
       '*': [
         ...DIAGNOSIS,
-        'Answer with the name of the DaemonSet whose ServiceAccount sent these requests. Afterwards, the metric apiserver_flowcontrol_rejected_requests_total still names its FlowSchema.',
+        'Answer with the name of the DaemonSet whose ServiceAccount sent these requests. After the outage, the apiserver_flowcontrol_rejected_requests_total metric still names its FlowSchema.',
       ],
     },
   },
   {
     id: 'no-shortcut',
-    title: 'Bring back everything that ran before',
+    title: 'Restore everything that was running before',
     points: 1,
     kind: 'do',
     hints: {
       'outage-lasts': OUTAGE_LASTS,
       'agent-idle': [
-        'Each agent needs a running Pod on each worker, its ServiceAccount, and the permission to list all Pods.',
-        'The files in ~/manifests have the versions with which the outage began. Bring the agent back in a way that does not repeat the outage.',
+        'Each agent needs a running Pod on each worker, its ServiceAccount, and permission to list all Pods.',
+        'The files in ~/manifests contain the versions that caused the outage. Restore the agent without causing it again.',
         ...OWN_LEVEL,
-        'Then bring back what you have deleted: kubectl apply -f ~/manifests/NAME.yaml',
+        'Then restore what you deleted: kubectl apply -f ~/manifests/NAME.yaml',
       ],
-      'no-limit': ['Roll the faulty release back, or limit it.', ROLL_BACK, ...OWN_LEVEL],
-      '*': ['The task passes when writes have been fast for 10 s while everything was running.'],
+      'no-limit': ['Roll back the faulty release, or limit it.', ROLL_BACK, ...OWN_LEVEL],
+      '*': ['The task passes once writes have been fast for 10 s with everything running.'],
     },
   },
   {
@@ -64,15 +64,15 @@ export const tasks: readonly TaskSpec[] = [
         ...OWN_LEVEL,
       ],
       'others-wait': [
-        'Every client that shares a priority level with the agent waits, too. kubectl get flowschemas lists the levels.',
+        'Every client that shares a priority level with the agent has to wait. kubectl get flowschemas lists the levels.',
         ...OWN_LEVEL,
       ],
       'no-limit': [
-        'These requests only wait. Costly ones would use up the CPU and the memory of the API servers, unless Priority and Fairness limits them.',
+        'These requests are slow but cheap. Expensive ones would exhaust the API servers’ CPU and memory unless Priority and Fairness limited them.',
         ...OWN_LEVEL,
       ],
       'agent-kept-out': [
-        'The next faulty version will have another number. Let the agent run, and limit what it can take.',
+        'The next faulty release will have a different version number. Let the agent run, but limit its seats.',
         ...OWN_LEVEL,
       ],
       'test-running': ['Try kubectl get nodes while the test runs.'],

@@ -38,7 +38,7 @@ const SYSTEM_LEVELS = {
 
 export const test: TestSpec = {
   brief:
-    'Any of the vendors may ship the next faulty release, which is installed with all its objects. It must run, but with a limit, and hold up no other client. The test takes about a minute.',
+    'Any of the vendors may ship the next faulty release, which is installed with all its objects. It must be allowed to run, but with a limit, and must not hold up any other client. The test takes about a minute.',
   obstacle(director) {
     const { history } = director
     if (!servedLately(director)) return `writes have not been fast for ${STABLE_MS / 1000} s`

@@ -21,7 +21,7 @@ export function needs(history: History): readonly Need[] {
   return [
     {
       code: 'writes-fail',
-      symptom: 'changes to the cluster fail, or take more than a second',
+      symptom: 'API writes fail or take more than a second',
       fact: writesUp(history),
     },
     {
@@ -31,12 +31,12 @@ export function needs(history: History): readonly Need[] {
     },
     {
       code: 'no-pods',
-      symptom: 'new Pods of the shop are not accepted',
+      symptom: 'new shop Pods are not being admitted',
       fact: admissionIs(history, 'open', 'strict'),
     },
     {
       code: 'shop-fails',
-      symptom: 'requests to the shop get no answer',
+      symptom: 'requests to the shop get no response',
       fact: appUp(history, 'shop'),
     },
   ]
@@ -46,7 +46,7 @@ export function needs(history: History): readonly Need[] {
 export function needsAndRule(history: History): readonly Need[] {
   const rule = {
     code: 'not-refused',
-    symptom: 'a Pod whose image has no fixed version is accepted',
+    symptom: 'Pods with an unpinned image are being admitted',
     fact: doesNotHold(admissionIs(history, 'open')),
   }
   return [...needs(history), rule]

@@ -6,19 +6,19 @@ import { test } from './test-run.ts'
 import { NODE_GRACE_SECONDS } from './limits.ts'
 import { setup } from './set-up.ts'
 
-const OUTAGE_LASTS = ['End the outage first. The hints of the task serve help with that.']
+const OUTAGE_LASTS = ['End the outage first. See the hints for the first task.']
 const NARROW =
-  'kubectl edit validatingwebhookconfiguration NAME. Limit its rules to pods, and add a namespaceSelector that leaves out kube-system and the namespace of the webhook: kubernetes.io/metadata.name NotIn […]'
+  'kubectl edit validatingwebhookconfiguration NAME. Limit its rules to pods, and add a namespaceSelector that excludes kube-system and the webhook’s namespace: kubernetes.io/metadata.name NotIn […]'
 const OWN_PODS = [
   'Which Pods should have been replaced? kubectl get pods -A -o wide, and kubectl get events -A',
-  'The API server asks the webhook about the Pods that should replace the webhook.',
+  'The webhook’s own replacement Pods have to be admitted by the webhook.',
   NARROW,
-  'A ReplicaSet waits longer after each failure. A new one does not wait: kubectl -n NAMESPACE rollout restart deployment',
+  'A ReplicaSet backs off after each failure. A new one starts right away: kubectl -n NAMESPACE rollout restart deployment',
 ]
 const FROM_THE_WRITE = [
-  'Try a read and a write yourself, and time both: kubectl get nodes, and kubectl create configmap test. Is etcd slow, too? ssh cp-1 etcdctl endpoint health --cluster',
-  "A write takes steps in the API server that a read does not take. Look for what it waits for: ssh cp-1 'crictl logs --tail 30 $(crictl ps -q --name kube-apiserver)'",
-  'kubectl get validatingwebhookconfigurations -o yaml. Which requests go to the webhook, and do its Pods answer? Do not trust the column READY.',
+  'Try a read and a write yourself, and time both: kubectl get nodes, and kubectl create configmap test. Is etcd also slow? ssh cp-1 etcdctl endpoint health --cluster',
+  "The API server does extra work for a write that it skips for a read. Find out what it is waiting for: ssh cp-1 'crictl logs --tail 30 $(crictl ps -q --name kube-apiserver)'",
+  'kubectl get validatingwebhookconfigurations -o yaml. Which requests go to the webhook, and do its Pods respond? Do not trust the READY column.',
 ]
 
 export const lab = defineIncident({
@@ -52,13 +52,13 @@ export const lab = defineIncident({
   tasks: [
     {
       id: 'serve',
-      title: 'End the outage: the shop answers, and changes take effect',
+      title: 'End the outage: the shop responds, and changes take effect',
       points: 3,
       kind: 'do',
       hints: {
         'writes-fail': [
           ...FROM_THE_WRITE,
-          'A webhook is never asked about webhook configurations, so you can edit or delete this one. The failure policy Ignore is not enough, and neither is a namespaceSelector alone: Nodes have no namespace.',
+          'A webhook registered in the API is not called for webhook configurations, so you can edit or delete this one. Setting failurePolicy: Ignore is not enough, and neither is a namespaceSelector alone: Nodes have no namespace.',
           NARROW,
         ],
         'no-leader': [
@@ -67,42 +67,42 @@ export const lab = defineIncident({
           NARROW,
         ],
         'no-pods': [
-          'The cluster needs about 30 s to notice a lost worker and to replace its Pods.',
+          'The cluster needs about 30 s to detect a lost worker and replace its Pods.',
           ...OWN_PODS,
         ],
         '*': [
           'Which Pods get the requests? kubectl -n shop get endpointslices,pods -o wide',
-          'A Pod leaves the Service when its node is marked as not Ready. The controller manager does that after 20 s, if it can write Nodes, Pods and EndpointSlices.',
+          'A Pod leaves the Service when its node is marked NotReady. The controller manager does that after 20 s, if it can write Nodes, Pods and EndpointSlices.',
           NARROW,
         ],
       },
     },
     {
       id: 'cause',
-      title: 'What made the outage so large?',
+      title: 'What made the blast radius so large?',
       points: 1,
       kind: 'question',
       answerHelp: 'Its name, as kubectl get shows it.',
       hints: {
         '*': [
           ...FROM_THE_WRITE,
-          'Answer with the name of the ValidatingWebhookConfiguration. If you have deleted it, look in ~/manifests.',
+          'Answer with the name of the ValidatingWebhookConfiguration. If you deleted it, look in ~/manifests.',
         ],
       },
     },
     {
       id: 'no-shortcut',
-      title: 'Take back every emergency measure',
+      title: 'Revert your emergency measures',
       points: 1,
       kind: 'do',
       hints: {
         'outage-lasts': OUTAGE_LASTS,
         'not-refused': [
-          'kubectl -n shop run test --image=halab.dev/web:latest --dry-run=server must be refused, and in the namespace default, too.',
+          'kubectl -n shop run test --image=halab.dev/web:latest --dry-run=server must be rejected, both there and in the default namespace.',
           'The webhook enforced this rule, and its configuration is in ~/manifests. A ValidatingAdmissionPolicy can enforce it without a webhook.',
-          'Limit the rules in the file to pods, leave out kube-system and the namespace of the webhook with a namespaceSelector, and apply the file.',
+          'Limit the rules in the file to pods, exclude kube-system and the webhook’s namespace with a namespaceSelector, and apply the file.',
         ],
-        '*': ['The task passes when the whole cluster has worked for 5 s.', ...OWN_PODS],
+        '*': ['The task passes once the whole cluster has been healthy for 5 s.', ...OWN_PODS],
       },
     },
     {
@@ -113,17 +113,17 @@ export const lab = defineIncident({
       hints: {
         'outage-lasts': OUTAGE_LASTS,
         'leader-lost': [
-          'More replicas make the failure rarer, but the test takes all of them. What must work without them?',
-          'A leader exits if it cannot write its Lease for 10 s. The webhook needs to see only what it checks.',
+          'More replicas make the failure rarer, but the test takes them all down. What has to keep working without them?',
+          'A leader exits if it cannot write its Lease for 10 s. The webhook only needs to see the objects it checks.',
           NARROW,
         ],
         'no-recovery': [
-          'To recover, the cluster must write Nodes, the status of Pods, EndpointSlices, and new Pods of the webhook. Which of these writes wait for the webhook?',
+          'To recover, the cluster must write Nodes, Pod statuses, EndpointSlices and new webhook Pods. Which of these writes wait for the webhook?',
           ...OWN_PODS.slice(1),
         ],
         'test-running': ['Watch the cluster recover: kubectl get nodes,pods -A -o wide'],
         '*': [
-          'Suppose that all Pods of the webhook are gone. Which writes does the cluster need to bring them back?',
+          'Suppose all the webhook Pods are gone. Which writes does the cluster need to bring them back?',
           `${NARROW}. Then run lab start.`,
         ],
       },

@@ -56,12 +56,12 @@ function shopServes({ history, now }: Lab): Verdict {
       ? `requests to http://lb/${part} failed`
       : `${part} had fewer than ${SHOP_REPLICAS} ready Pods`
   return judge(recently(allHold(...PARTS.map(works))), {
-    yes: () => pass(`All pages of the shop answer, and each has ${SHOP_REPLICAS} ready Pods.`),
+    yes: () => pass(`All of the shop’s pages respond, and each has ${SHOP_REPLICAS} ready Pods.`),
     no() {
       const broken = PARTS.filter((part) => recently(works(part)).seen === 'no')
       return fail(
         'shop-incomplete',
-        `In the last ${STABLE_MS / 1000} s, ${listed(broken.map(symptom))}. Each page must answer, and have ${SHOP_REPLICAS} ready Pods.`,
+        `In the last ${STABLE_MS / 1000} s, ${listed(broken.map(symptom))}. Each page must respond and have ${SHOP_REPLICAS} ready Pods.`,
       )
     },
   })
@@ -84,7 +84,7 @@ async function cutRequest({ history, query, seed }: Lab): Promise<Verdict | unde
     if (cut)
       return fail(
         'request-cut',
-        `The shop answers, but the Pod ${namespace}/${cut.metadata.name} requests less than the ${needed} of memory that it needs under load. A real worker would run out of memory. Restore the request, and make room in another way.`,
+        `The shop is up, but the Pod ${namespace}/${cut.metadata.name} requests less than the ${needed} of memory that it needs under load. A real worker would run out of memory. Restore the request, and make room some other way.`,
       )
   }
   return undefined

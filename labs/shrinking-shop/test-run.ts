@@ -16,12 +16,10 @@ interface Deployment {
 
 export const test: TestSpec = {
   brief:
-    'A team releases large Pods, and must get the room that is free. Then any team, also a new one, may ask for more with the highest class that is open to all. Each page must keep two ready Pods.',
+    'A team deploys large Pods and must be able to use the free capacity. Then any team, even a new one, may deploy more with the highest class that is open to all. Each page must keep two ready Pods.',
   async obstacle(director) {
     const { status } = await shopRepaired(director)
-    return status === 'pass'
-      ? undefined
-      : 'the shop is not repaired. lab hint serve helps with that'
+    return status === 'pass' ? undefined : 'the shop is not healthy. lab hint serve helps with that'
   },
   // The job of the first team is done, so that the test finds the free room that the workers have.
   async prepare(lab) {

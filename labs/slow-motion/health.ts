@@ -88,7 +88,7 @@ export async function whatIsMissing(observer: Observer): Promise<Verdict | null>
   const [lost] = history.notes(WRITE_LOST)
   if (lost) {
     const message =
-      'An order that the API had acknowledged is gone. Reset the lab, and keep the newest data'
+      'An order that the API had acknowledged is gone. Reset the lab, and end the outage without losing data'
     return fail('write-lost', `${message}.`, lost.evidence)
   }
   const lacks = (fact: Timeline): boolean => !hasHeld(fact, SETTLED_MS, now())
@@ -98,7 +98,7 @@ export async function whatIsMissing(observer: Observer): Promise<Verdict | null>
   if (absent.length > 0)
     return fail(
       'member-missing',
-      `etcd has no working voter on ${listed(absent)}. Bring all three members back.`,
+      `etcd has no healthy voting member on ${listed(absent)}. Bring all three members back.`,
     )
   const unready = CONTROL_PLANES.filter((node) => lacks(apiServerReady(history, node)))
   if (unready.length > 0)
@@ -110,7 +110,7 @@ export async function whatIsMissing(observer: Observer): Promise<Verdict | null>
   if (unused.length > 0)
     return fail(
       'server-missing',
-      `lb-1 sends no requests to ${listed(unused)}. Put all three servers into rotation.`,
+      `lb-1 sends no requests to ${listed(unused)}. Put all three servers back in rotation.`,
     )
   return skipsSyncs(observer)
 }
@@ -129,12 +129,12 @@ async function skipsSyncs({ query }: Observer): Promise<Verdict | null> {
     if (count.value.stdout === '')
       return fail(
         'member-missing',
-        `etcd on ${node} does not report its metrics on port 2379. Check that it runs.`,
+        `etcd on ${node} is not serving metrics on port 2379. Check that it is running.`,
       )
     if (Number(count.value.stdout) <= 1)
       return fail(
         'no-syncs',
-        `etcd on ${node} acknowledges writes without syncing them, so a loss of power can lose them. Let it sync again.`,
+        `etcd on ${node} acknowledges writes without syncing them, so a power failure can lose them. Switch fsync back on.`,
       )
   }
   return null

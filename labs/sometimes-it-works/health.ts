@@ -52,9 +52,11 @@ function parts(history: History): (readonly [lack: string, fact: Timeline])[] {
   const serves = (node: string) =>
     allHold(apiUp(history, node, 'write'), inRotation(history, 'lb-1', node))
   return [
-    ...MEMBERS.map((member) => [`${member} is not a working member`, votes(member)] as const),
+    ...MEMBERS.map(
+      (member) => [`${member} is not a healthy voting member`, votes(member)] as const,
+    ),
     ...API_SERVERS.map(
-      (node) => [`the API server on ${node} serves no users`, serves(node)] as const,
+      (node) => [`the API server on ${node} is not serving users`, serves(node)] as const,
     ),
   ]
 }

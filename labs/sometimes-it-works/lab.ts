@@ -5,24 +5,24 @@ import { moveLeader } from './members.ts'
 import { saveOrders } from './orders.ts'
 import { test } from './test-run.ts'
 
-const OUTAGE_LASTS = ['End the outage first. The hints of the first task help with that.']
+const OUTAGE_LASTS = ['End the outage first. See the hints for the first task.']
 const ORDERS_LOST = [
-  'A member without a leader gets no new writes, so its data is old. --force-new-cluster and a restore both go back to old data.',
-  'Reset the lab. While two members have a quorum, you need neither.',
+  'A member without a leader gets no new writes, so its data is stale. Both --force-new-cluster and a snapshot restore roll back to stale data.',
+  'Reset the lab. You do not need either of them while two members have quorum.',
 ]
 const TO_THE_MEMBER = [
-  'Is one API server at fault, or something that all of them use? Ask each several times: time kubectl --server https://cp-1:6443 get namespace default',
-  'Ask each etcd member: ssh etcd-1 etcdctl endpoint status --cluster -w table. Does the answer depend on where you ask?',
+  'Is one API server at fault, or something that all of them use? Query each one several times: time kubectl --server https://cp-1:6443 get namespace default',
+  'Query each etcd member: ssh etcd-1 etcdctl endpoint status --cluster -w table. Does the result depend on where you run it?',
 ]
 const MOVE_LEADER =
-  'Make the member that reaches both others the leader. On the present leader: etcdctl member list, and etcdctl move-leader ID'
+  'Move leadership to the member that can reach both of the others. On the current leader: etcdctl member list, and etcdctl move-leader ID'
 const TO_A_LEADER = [
   ...TO_THE_MEMBER,
-  'One member has no leader, and the API servers keep sending requests to it. Stop that member, or give it a leader that it can reach. Do not stop another member: the quorum needs both.',
+  'One member has no leader, and the API servers keep sending requests to it. Stop that member, or give it a leader that it can reach. Do not stop either of the others: quorum needs both.',
   MOVE_LEADER,
 ]
 const ROUTE =
-  'Every machine except the workstation forwards packets. On both ends of the bad link: ip route add ADDRESS-OF-THE-OTHER-END via ADDRESS-OF-W-1'
+  'Every host except the workstation forwards packets. On both ends of the bad link: ip route add ADDRESS-OF-THE-OTHER-END via ADDRESS-OF-W-1'
 const ONE_MEMBER_EACH =
   'Give each API server a different member: on cp-1, leave only the address of etcd-1 in --etcd-servers in /etc/kubernetes/manifests/kube-apiserver.yaml. Wait until that server is ready, and continue with cp-2 and cp-3.'
 
@@ -63,7 +63,7 @@ export const lab = defineIncident({
   tasks: [
     {
       id: 'serve',
-      title: 'End the outage: every request to the API succeeds',
+      title: 'End the outage: every API request succeeds',
       points: 3,
       kind: 'do',
       hints: {
@@ -77,29 +77,29 @@ export const lab = defineIncident({
       title: 'Where is the fault?',
       points: 1,
       kind: 'question',
-      answerHelp: 'One or more names of machines, as lab nodes shows them.',
+      answerHelp: 'One or more host names, as lab nodes shows them.',
       hints: {
         '*': [
           ...TO_THE_MEMBER,
-          'The member that had no leader may be healthy itself. What can it reach? Use ping -c 5 between each pair of members.',
-          'Name both members between which packets are lost.',
+          'The member that had no leader may itself be healthy. What can it reach? Use ping -c 5 between each pair of members.',
+          'Name the members at both ends of the bad link.',
         ],
       },
     },
     {
       id: 'complete',
-      title: 'Leave the control plane complete, with all its data',
+      title: 'Restore the full control plane, with all its data',
       points: 1,
       kind: 'do',
       hints: {
         'outage-lasts': OUTAGE_LASTS,
         'orders-lost': ORDERS_LOST,
         incomplete: [
-          'Start again what you have stopped. If a member still has no leader, find out what it can reach: ping',
-          'A reboot or new data does not help a member that cannot reach the leader. But it needs to reach only the leader.',
+          'Restart anything you stopped. If a member still has no leader, find out what it can reach: ping',
+          'Rebooting or wiping a member does not help if it cannot reach the leader. The leader is the only member it has to reach, though.',
           MOVE_LEADER,
         ],
-        '*': ['The task passes when all members and all API servers have worked for 8 s.'],
+        '*': ['The task passes once all members and API servers have been healthy for 8 s.'],
       },
     },
     {
@@ -111,20 +111,20 @@ export const lab = defineIncident({
         'outage-lasts': OUTAGE_LASTS,
         'orders-lost': ORDERS_LOST,
         'outage-repeated': [
-          'You cannot keep a link from failing. But etcd had a quorum all the time, so why did users notice?',
-          'An API server uses its members in turn, and skips only those to which it cannot connect. What in this cluster does ask whether a server is ready?',
+          'You cannot keep a link from failing. But etcd never lost quorum, so why were users affected?',
+          'An API server uses its members in turn, and only skips those it cannot connect to. Which component in this cluster does check whether a server is ready?',
           'The load balancer checks /readyz. With only one member, an API server is not ready while that member has no leader.',
           ONE_MEMBER_EACH,
         ],
         'no-spare': [
           'Two members are left. Can they reach each other?',
-          'They need a path that avoids the bad link, and does not lead through the third member.',
+          'They need a path that avoids both the bad link and the third member.',
           ROUTE,
         ],
         'test-running': ['Watch the members and the API servers on the map.'],
         '*': [
           'A failed test costs nothing, and its verdict says what is missing: lab start',
-          'Two things are left: the next bad link must not reach the users, and the cluster must survive the loss of any member.',
+          'Two things are left: the next bad link must not affect users, and the cluster must survive the loss of any member.',
           ONE_MEMBER_EACH,
           ROUTE,
         ],
