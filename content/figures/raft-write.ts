@@ -32,7 +32,7 @@ export const figure: Figure = sequence({
       draw: [{ on: ['two'], note: 'committed: 2 of 3', tone: 'ok' }],
     },
     {
-      say: 'The follower learns of the commit, applies the write and answers. The slowest member catches up later.',
+      say: 'The follower learns of the commit, applies the write and responds. The slowest member catches up later.',
       draw: [
         { from: 'two', to: 'one', label: 'commit', tone: 'ok' },
         { from: 'one', to: 'api', label: 'OK', tone: 'ok' },
