@@ -51,7 +51,7 @@ async function snapshotSaved(context: GraderContext): Promise<Verdict> {
   if (loss && snapshot.revision > loss.revision) {
     return fail(
       'snapshot-too-late',
-      `The snapshot is from revision ${snapshot.revision}, but at revision ${loss.revision} the namespace shop was already lost. Use a snapshot from before the loss.`,
+      `The snapshot is from revision ${snapshot.revision}, but the shop namespace was already deleted at revision ${loss.revision}. Use a snapshot from before the deletion.`,
     )
   }
   return pass(
@@ -77,7 +77,7 @@ async function shopLost(context: GraderContext): Promise<Verdict> {
   if (!junk.ok) {
     return fail(
       'no-late-object',
-      'There is no ConfigMap named late in the namespace default. Create it.',
+      'There is no ConfigMap named late in the default namespace. Create it.',
     )
   }
   const snapshot = await readSnapshot(context)
@@ -85,14 +85,14 @@ async function shopLost(context: GraderContext): Promise<Verdict> {
   if (Number(junk.value.metadata.resourceVersion) <= snapshot.revision) {
     return fail(
       'made-before-the-snapshot',
-      'The ConfigMap named late is already in the snapshot. Delete the ConfigMap, take a new snapshot, and create the ConfigMap again.',
+      'The ConfigMap named late is already in the snapshot. Delete the ConfigMap, take a new snapshot, and recreate the ConfigMap.',
     )
   }
   return shop.value === null
     ? pass(
-        'The namespace shop is gone, and the ConfigMap named late was created after the snapshot.',
+        'The shop namespace is gone, and the ConfigMap named late was created after the snapshot.',
       )
-    : fail('nothing-lost', 'The namespace shop still exists. Delete it.')
+    : fail('nothing-lost', 'The shop namespace still exists. Delete it.')
 }
 
 /** The latest restore of each member after `since`, and the members that have not been restored. */
@@ -122,7 +122,7 @@ async function restored(context: GraderContext): Promise<Verdict> {
     return shop.ok
       ? fail(
           'nothing-lost',
-          'The namespace shop has not been lost yet. Do the previous task first.',
+          'The shop namespace has not been deleted yet. Do the previous task first.',
         )
       : unanswered(shop)
   }
@@ -137,7 +137,7 @@ async function restored(context: GraderContext): Promise<Verdict> {
     if (stopped.length > 0 && running.length === 0) {
       return fail(
         'etcd-off',
-        `etcd is not running on ${missing.join(', ')}. Start it, so that its data can be checked.`,
+        `etcd is not running on ${missing.join(', ')}. Start it so that its data can be checked.`,
         stopped.flatMap(({ evidence }) => evidence).slice(-3),
       )
     }
@@ -151,7 +151,7 @@ async function restored(context: GraderContext): Promise<Verdict> {
     if (again && shop.value.uid !== firstUid(context)) {
       return fail(
         'made-by-hand',
-        `The namespace shop with the uid ${shop.value.uid} was created at ${shop.value.creationTimestamp}, so it is a new namespace with the old name. Restore the old namespace from the snapshot.`,
+        `The shop namespace (uid ${shop.value.uid}) was created at ${shop.value.creationTimestamp}, so it is a new namespace with the old name. Restore the old namespace from the snapshot.`,
       )
     }
     return (
@@ -172,7 +172,7 @@ async function restored(context: GraderContext): Promise<Verdict> {
   if (server) {
     return fail(
       'api-server-ran-on',
-      `The API server on ${server.node} was running while etcd was being restored, so it still has the earlier data in memory. Stop all API servers, then restore again.`,
+      `The API server on ${server.node} was running while etcd was being restored, so its cache is stale. Stop all API servers, then restore again.`,
       [...evidence, ...server.evidence],
     )
   }
@@ -180,7 +180,7 @@ async function restored(context: GraderContext): Promise<Verdict> {
   if (!shop.value) {
     return fail(
       'shop-missing',
-      'All members were restored, but the namespace shop does not exist. Restore a snapshot that contains it.',
+      'All members were restored, but the shop namespace does not exist. Restore a snapshot that contains it.',
       evidence,
     )
   }
@@ -193,12 +193,12 @@ async function restored(context: GraderContext): Promise<Verdict> {
   if (junk.status !== 404) return unanswered(junk)
   return shop.value.uid === firstUid(context)
     ? pass(
-        `${MEMBERS.join(', ')} were restored. The namespace shop is back with its old uid ${shop.value.uid}, and the ConfigMap named late is gone.`,
+        `${MEMBERS.join(', ')} were restored. The shop namespace is back with its old uid ${shop.value.uid}, and the ConfigMap named late is gone.`,
         evidence,
       )
     : fail(
         'made-by-hand',
-        `The namespace shop has a new uid, ${shop.value.uid}, so it was created again. Restore the old namespace from the snapshot.`,
+        `The shop namespace has a new uid, ${shop.value.uid}, so it was recreated. Restore the old namespace from the snapshot.`,
         evidence,
       )
 }
@@ -222,7 +222,7 @@ function timeGoesOn(context: GraderContext): Verdict {
       )
     : fail(
         'revision-went-back',
-        `etcd was at revision ${highest} before the restore and at ${lowest} after it, so it uses the same revisions again for other changes. Restore again with a larger --bump-revision.`,
+        `etcd was at revision ${highest} before the restore and at ${lowest} after it, so it is reusing revisions for different changes. Restore again with a larger --bump-revision.`,
         evidence,
       )
 }
@@ -240,7 +240,7 @@ function worksAgain(context: GraderContext): Verdict {
   for (const lease of ['kube-controller-manager', 'kube-scheduler']) {
     const holder = history.leases(lease).at(-1)
     if (!holder || holder.lastRenewedMs < since) {
-      return fail('nobody-leads', `The lease ${lease} has not been renewed since the restore.`)
+      return fail('nobody-leads', `The ${lease} Lease has not been renewed since the restore.`)
     }
   }
   const pods = history
@@ -251,7 +251,7 @@ function worksAgain(context: GraderContext): Verdict {
       unobservable(context, ['pods']) ??
       fail(
         'pods-not-ready',
-        `${pods.length} of the two Pods in the namespace shop ${agreed(pods.length, 'is', 'are')} Ready. Wait for both.`,
+        `${pods.length} of the two Pods in the shop namespace ${agreed(pods.length, 'is', 'are')} Ready. Wait for both.`,
       )
     )
   }
@@ -260,7 +260,7 @@ function worksAgain(context: GraderContext): Verdict {
   return judge(holdsFor(ready, WORKS_FOR_MS, window, history.gaps('api'), history.pauses()), {
     yes: () =>
       pass(
-        `All three API servers were ready for ${seconds(WORKS_FOR_MS)} s, both leases have been renewed, and the Pods in the namespace shop are Ready.`,
+        `All three API servers were ready for ${seconds(WORKS_FOR_MS)} s, both Leases have been renewed, and the Pods in the shop namespace are Ready.`,
       ),
     no: () =>
       fail(

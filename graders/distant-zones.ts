@@ -62,7 +62,7 @@ function nearLeader({ history, now }: GraderContext): Verdict {
     no: () =>
       fail(
         'leader-far',
-        'No member with a near neighbour has led yet, so every write waits for the long link. Move the leadership.',
+        'Neither local member has been the leader yet, so every write crosses the long link. Move the leader.',
       ),
   })
 }
@@ -85,7 +85,7 @@ function electionsFailed({ history, now }: GraderContext): Verdict {
     no: () =>
       fail(
         'no-elections',
-        `Two connected members have not been without a leader for ${time} yet. Set the election timeout below the round trip, and freeze the near leader, so that an election needs the far vote.`,
+        `Two connected members have not been without a leader for ${time} yet. Set the election timeout below the round trip and freeze the local leader, so that an election needs the remote vote.`,
       ),
   })
 }

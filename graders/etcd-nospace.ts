@@ -49,7 +49,7 @@ function culpritNamed(context: GraderContext): Promise<Verdict> {
   return judgeAnswer(context, 'culprit', nameGiven(), ({ said }) =>
     isSame(culprit, said)
       ? pass(`${culprit} is large, and etcd keeps every version of it.`)
-      : fail('not-the-culprit', 'Another ConfigMap fills etcd.'),
+      : fail('not-the-culprit', 'A different ConfigMap filled etcd.'),
   )
 }
 
@@ -115,13 +115,13 @@ function compacted(context: GraderContext): Verdict {
   const proofs = compactions(context.history)
   if (proofs.length > 0) {
     return pass(
-      'The history is compacted. This alone does not make the files smaller: they shrink only when they are defragmented.',
+      'The history is compacted. The files stay the same size until they are defragmented.',
       proofs.flat(),
     )
   }
   return (
     unobservable(context, ['etcd']) ??
-    fail('not-compacted', 'All members still have the whole history of every object. Compact it.')
+    fail('not-compacted', 'All members still have the full history of every object. Compact it.')
   )
 }
 
@@ -139,11 +139,11 @@ function defragmented(context: GraderContext): Verdict {
   return compactions(context.history).length === 0
     ? fail(
         'nothing-to-free',
-        'The files are full of history that has not been compacted. Compact the history first: a defragmentation returns only the space that a compaction has freed.',
+        'The files are full of history that has not been compacted. Compact the history first: defragmentation only reclaims space that compaction has freed.',
       )
     : fail(
         'not-defragmented',
-        `The files of ${missing.join(', ')} are as large as before, although there is free space inside them. Defragment these members.`,
+        `The files on ${missing.join(', ')} contain free space but have not shrunk. Defragment these members.`,
         done.flatMap(({ evidence }) => evidence),
       )
 }
@@ -168,7 +168,7 @@ function leaderLast(context: GraderContext): Verdict {
   const ofLeader = order.find(({ member, leader }) => member === leader)
   if (!ofLeader)
     return pass(
-      `Defragmented in this order: ${names}. No member was the leader when its own turn came.`,
+      `Defragmented in this order: ${names}. No member was the leader while it was being defragmented.`,
       evidence,
     )
   const { leader } = ofLeader
@@ -178,7 +178,7 @@ function leaderLast(context: GraderContext): Verdict {
     ? pass(`Defragmented in this order: ${names}. The leader ${leader} came last.`, evidence)
     : fail(
         'all-at-once',
-        'The members were defragmented all at once. A member does not answer while it is being defragmented, so with large files no member would answer for seconds. Check each member before you defragment the next one.',
+        'The members were defragmented all at once. A member is blocked while it is being defragmented, so with large files the whole cluster would stall for seconds. Check each member before you defragment the next one.',
         evidence,
       )
 }
@@ -186,7 +186,7 @@ function leaderLast(context: GraderContext): Verdict {
 function leaderFirst(leader: string | null, evidence: readonly number[]): Verdict {
   return fail(
     'leader-first',
-    `${leader} was the leader, and was defragmented before the others. While a leader is being defragmented, no write succeeds, and the others may elect a new leader. Run lab reset, and defragment the leader last.`,
+    `${leader} was the leader and was defragmented before the others. Defragmenting the leader stalls writes and can trigger an election. Run lab reset and defragment the leader last.`,
     evidence,
   )
 }
@@ -202,14 +202,14 @@ function writable(context: GraderContext): Verdict {
   if (full.length > 0) {
     return fail(
       'still-full',
-      `The alarm NOSPACE is ${alarmed ? 'on' : 'off'}, and the files of ${full.join(', ')} are as full as before. Compact the history and defragment these members.`,
+      `The NOSPACE alarm is ${alarmed ? 'on' : 'off'}, and the files on ${full.join(', ')} have not shrunk. Compact the history and defragment these members.`,
       evidence,
     )
   }
   if (alarmed) {
     return fail(
       'not-disarmed',
-      'There is free space again, but the alarm NOSPACE is still on. Disarm it: it does not end by itself.',
+      'There is free space again, but the NOSPACE alarm is still on. Disarm it, because it never clears on its own.',
       evidence,
     )
   }
@@ -218,7 +218,7 @@ function writable(context: GraderContext): Verdict {
   return judge(holdsFor(writes, WRITABLE_FOR_MS, window, history.gaps('api'), history.pauses()), {
     yes: (held) =>
       pass(
-        `There is no alarm, and writes through the balancer have succeeded for ${seconds(held.to - held.from)} s.`,
+        `There is no alarm, and writes through the load balancer have succeeded for ${seconds(held.to - held.from)} s.`,
       ),
     no: () =>
       unobservable(context, ['etcd']) ??

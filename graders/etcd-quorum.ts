@@ -35,7 +35,10 @@ function leader(context: GraderContext): Promise<Verdict> {
       {
         yes: (seen) =>
           said.name === seen.leader
-            ? pass(`${said.name} led in term ${seen.term} when you answered.`, seen.evidence)
+            ? pass(
+                `${said.name} was the leader in term ${seen.term} when you answered.`,
+                seen.evidence,
+              )
             : fail('not-the-leader', 'When you answered, another member was the leader.'),
         no: () => fail('nobody-led', 'When you answered, etcd had no leader.'),
       },
@@ -73,12 +76,12 @@ function whatAnswered(context: GraderContext): Promise<Verdict> {
       {
         yes: () =>
           pass(
-            'With two members lost, a serializable read still succeeded: one member answered with the data that it has.',
+            'With two members down, a serializable read still succeeded: the remaining member returned its local copy.',
           ),
         no: () =>
           fail(
             'asked-with-a-majority',
-            'The note is right, but etcd had a majority when you answered. Read it and answer again while two members are lost.',
+            'The note is right, but etcd had a majority when you answered. Read it and answer again while two members are down.',
           ),
       },
     )

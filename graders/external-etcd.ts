@@ -114,7 +114,7 @@ function serversSurvive(context: GraderContext): Verdict {
     if (held.seen === 'no') {
       unready = fail(
         'server-unready',
-        `While ${loss.node} was off, at least one API server that had power was not ready. Bring all machines back, and try again.`,
+        `While ${loss.node} was off, the API server on at least one running node was not ready. Power all nodes on and try again.`,
         loss.evidence,
       )
     }
@@ -161,12 +161,12 @@ function bothLost(context: GraderContext): Verdict {
           )
         : fail(
             'writes-stopped',
-            `${names} were off, and no write succeeded for ${seconds(longestMs)} s. Bring all machines back, and try again.`,
+            `${names} were off, and no write succeeded for ${seconds(longestMs)} s. Power all nodes on and try again.`,
             evidence,
           )
     } else if (Math.min(window.to, knownUntil) - both.from >= AWAY_FOR_MS) {
       return pass(
-        `${names} were off together, and no write waited for longer than ${seconds(Math.max(longestMs, 100))} s.`,
+        `${names} were off together, and writes paused for at most ${seconds(Math.max(longestMs, 100))} s.`,
         evidence,
       )
     } else {
@@ -184,7 +184,7 @@ function bothLost(context: GraderContext): Verdict {
   if (quorumLost) {
     return fail(
       'two-members-lost',
-      'Two etcd nodes were off at the same time, but no control-plane node was. Power off one control-plane node and one etcd node.',
+      'Two etcd nodes were off at the same time, but no control plane node was. Power off one control plane node and one etcd node.',
       quorumLost.evidence,
     )
   }
@@ -192,7 +192,7 @@ function bothLost(context: GraderContext): Verdict {
   if (servers.length > 0 && lostMembers.length > 0) {
     return fail(
       'not-together',
-      'A control-plane node and an etcd node were off, but one after the other. Power them off at the same time.',
+      'A control plane node and an etcd node were off, but not at the same time. Power both off and leave them off.',
     )
   }
   const ended = context.history
@@ -204,7 +204,7 @@ function bothLost(context: GraderContext): Verdict {
   if (ended && servers.length === 0 && lostMembers.length === 0) {
     return fail(
       'process-only',
-      `${ended.component} on ${ended.node} exited, but its machine kept its power. Power off whole machines.`,
+      `${ended.component} on ${ended.node} exited, but its node stayed on. Power off the whole node.`,
       ended.evidence,
     )
   }
@@ -212,7 +212,7 @@ function bothLost(context: GraderContext): Verdict {
     context.history,
     'nothing-lost',
     (node) => [...MEMBERS, ...SERVERS].includes(node),
-    'Power off a control-plane node and an etcd node, so that both are off at the same time.',
+    'Power off a control plane node and an etcd node, and leave both off.',
   )
 }
 
@@ -226,7 +226,7 @@ function stackedLeft(context: GraderContext): Promise<Verdict> {
     if (!before) {
       return fail(
         'nothing-lost-yet',
-        'When you answered, a control-plane node and an etcd node had not been off at the same time yet. Do that first.',
+        'When you answered, a control plane node and an etcd node had not been off at the same time yet. Do that first.',
       )
     }
     // Every node that was off at that time counts, also if more than one node of each kind was off.
@@ -241,7 +241,7 @@ function stackedLeft(context: GraderContext): Promise<Verdict> {
         )
       : fail(
           'not-the-number',
-          'Imagine that each machine that you lost ran both an API server and an etcd member. Count the members that would be left.',
+          'Imagine that each node you powered off ran both an API server and an etcd member. Count the members that would be left.',
         )
   })
 }
@@ -253,7 +253,7 @@ function allBack(context: GraderContext): Verdict {
   if (!last)
     return fail(
       'nothing-lost',
-      'A control-plane node and an etcd node have not been off at the same time yet. Do that first.',
+      'A control plane node and an etcd node have not been off at the same time yet. Do that first.',
     )
   const off = [...losses(context, MEMBERS), ...losses(context, SERVERS)].find(
     ({ to }) => to === Infinity,
@@ -266,11 +266,11 @@ function allBack(context: GraderContext): Verdict {
   const window = { from: last.to, to: context.now() }
   const gaps = union([...history.gaps('api'), ...history.gaps('etcd')])
   return judge(holdsFor(healthy, WHOLE_FOR_MS, window, gaps, history.pauses()), {
-    yes: () => pass('Three members and three API servers have been healthy together for 10 s.'),
+    yes: () => pass('Three members and three API servers have all been healthy for 10 s.'),
     no: () =>
       fail(
         'not-healthy-yet',
-        'All machines have power, but not all members and API servers have been healthy for 10 s yet. Wait.',
+        'All nodes are on, but the members and API servers have not all been healthy for 10 s yet. Wait.',
       ),
   })
 }

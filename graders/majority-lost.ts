@@ -55,7 +55,7 @@ async function flagLeft({ query, signal }: GraderContext): Promise<Verdict | nul
   if (!/cluster(=(true|t|1))?$/im.test(found.value.stdout)) return null
   return fail(
     'flag-left',
-    `etcd on ${SURVIVOR} still runs with --force-new-cluster, so each restart removes all other members. Take the flag out of the manifest.`,
+    `etcd on ${SURVIVOR} still runs with --force-new-cluster, so each restart removes all other members. Remove the flag from the manifest.`,
   )
 }
 
@@ -68,7 +68,7 @@ async function threeAgain(context: GraderContext): Promise<Verdict> {
   if (!list || voters.length < 3) {
     return fail(
       'member-missing',
-      `The cluster has ${counted(voters.length, 'voter')}. Add each of the other machines as a learner, start it, and promote it.`,
+      `The cluster has ${counted(voters.length, 'voter')}. Add each of the other nodes as a learner, start it, and promote it.`,
       list?.evidence,
     )
   }
@@ -92,7 +92,7 @@ async function threeAgain(context: GraderContext): Promise<Verdict> {
       no: () =>
         fail(
           'not-healthy-yet',
-          `All three members and API servers must be healthy together for ${WHOLE_FOR_MS / 1000} s. Wait, or start what is missing.`,
+          `All three members and API servers must stay healthy for ${WHOLE_FOR_MS / 1000} s. Wait, or start whatever is down.`,
         ),
     },
   )

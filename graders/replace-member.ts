@@ -81,15 +81,16 @@ function deadMemberNamed(context: GraderContext): Promise<Verdict> {
   return judgeAnswer(context, 'dead-member', memberNamed(context.history), ({ said }) =>
     withCase(context, ({ dead, first }) => {
       if (said.id === null) {
-        const message = 'That is a node. Answer with the ID of the dead member, as etcd lists it.'
+        const message =
+          'That is a node name. Answer with the dead member’s ID from the member list.'
         return fail('not-an-id', message)
       }
       if (said.id === dead.id) {
-        return pass(`That is the member on ${dead.name}, which does not answer.`, first.evidence)
+        return pass(`That is the member on ${dead.name}, which is not responding.`, first.evidence)
       }
       const isOfFirst = first.members.some(({ id }) => id === said.id)
       const why = isOfFirst
-        ? `is the member on ${said.name}, which answers`
+        ? `is the member on ${said.name}, which is healthy`
         : 'member was added later'
       return fail('not-the-dead-member', `That ${why}.`)
     }),
@@ -102,10 +103,10 @@ function removed(context: GraderContext): Verdict {
       ? fail(
           'still-listed',
           // This message does not name the member, because the learner has to find it.
-          'The cluster still lists the member that was dead when the lab began, so that member still counts for the quorum. Remove it.',
+          'The cluster still lists the dead member, so it still counts towards quorum. Remove it.',
           last.evidence,
         )
-      : pass(`The cluster does not list ${dead.id} (${dead.name}) any more.`, last.evidence),
+      : pass(`The cluster no longer lists ${dead.id} (${dead.name}).`, last.evidence),
   )
 }
 
@@ -117,7 +118,7 @@ function joinedAsLearner(context: GraderContext): Verdict {
       .find(({ ok, learner, memberId }) => ok && learner && memberId !== dead.id)
     if (learned) {
       return pass(
-        `${dead.name} came back as the learner ${learned.memberId}, a new member.`,
+        `${dead.name} rejoined as a new member, learner ${learned.memberId}.`,
         learned.evidence,
       )
     }
@@ -145,7 +146,7 @@ function joinedAsLearner(context: GraderContext): Verdict {
     if (fresh.peerUrls.join() !== address) {
       return fail(
         'wrong-peer-url',
-        `The new member ${fresh.id} is listed at ${fresh.peerUrls.join()}, and has not answered. The member on ${dead.name} had the address ${address}: check the peer URL.`,
+        `The new member ${fresh.id} is listed at ${fresh.peerUrls.join()} and has not responded. The member on ${dead.name} used ${address}. Check the peer URL.`,
         last.evidence,
       )
     }
@@ -163,7 +164,7 @@ function joinedAsLearner(context: GraderContext): Verdict {
       exits.length > 0 ? ` etcd on ${dead.name} has exited since the learner was added.` : ''
     return fail(
       'new-member-not-started',
-      `The learner ${fresh.id} is listed, but the recorder has not seen it follow the leader yet.${tried}`,
+      `The learner ${fresh.id} is listed, but is not following the leader yet.${tried}`,
       [...last.evidence, ...exits.flatMap(({ evidence }) => evidence.slice(-1)).slice(-1)],
     )
   })
@@ -177,20 +178,20 @@ function threeVoters(context: GraderContext): Verdict {
       return back
         ? fail(
             'old-data-directory',
-            `The member ${dead.id} is running again with the data that was rescued from its disk. That data may lack entries that the member had confirmed. Add a new member with an empty data directory.`,
+            `The member ${dead.id} is running again on the rescued data, which may be missing entries it had acknowledged. Add a new member with an empty data directory.`,
             back.evidence,
           )
         : fail('still-listed', 'The cluster still lists the dead member. Remove it.', last.evidence)
     }
     const unstarted = last.members.find(({ name }) => name === '')
     if (unstarted) {
-      const as = unstarted.learner ? 'as a learner' : 'with a vote'
-      const message = `The member ${unstarted.id} is listed ${as}, but has never started. Start etcd on its machine.`
+      const as = unstarted.learner ? 'as a learner' : 'as a voter'
+      const message = `The member ${unstarted.id} is listed ${as}, but has never started. Start etcd on its node.`
       return fail('new-member-not-started', message, last.evidence)
     }
     const learner = last.members.find((each) => each.learner)
     if (learner) {
-      const message = `The member ${learner.id} is still a learner, so it has no vote. Promote it.`
+      const message = `The member ${learner.id} is still a learner, so it cannot vote. Promote it.`
       return fail('still-learner', message, last.evidence)
     }
     const names = last.members.map(({ name }) => name)
@@ -203,13 +204,13 @@ function threeVoters(context: GraderContext): Verdict {
     return judge(holdsFor(healthy, WHOLE_FOR_MS, window, history.gaps('etcd'), history.pauses()), {
       yes: () =>
         pass(
-          `${names.join(', ')} have been healthy voters together for ${seconds(WHOLE_FOR_MS)} s.`,
+          `${names.join(', ')} have all been healthy voters for ${seconds(WHOLE_FOR_MS)} s.`,
           last.evidence,
         ),
       no: () =>
         fail(
           'not-healthy-yet',
-          `Three voters are listed, but they have not been healthy together for ${seconds(WHOLE_FOR_MS)} s yet. Wait.`,
+          `Three voters are listed, but they have not all been healthy for ${seconds(WHOLE_FOR_MS)} s yet. Wait.`,
           last.evidence,
         ),
     })
@@ -233,7 +234,7 @@ function writesWentOn(context: GraderContext): Verdict {
   if (outage.longestMs > WRITES_STOPPED_MS) {
     return fail(
       'writes-stopped',
-      `For ${seconds(outage.longestMs)} s no write succeeded. Reset the lab, and keep the two living members, the API servers and the balancer running while you replace the dead member.`,
+      `No write succeeded for ${seconds(outage.longestMs)} s. Reset the lab, and keep the two healthy members, the API servers and the load balancer running while you replace the dead member.`,
       [],
     )
   }
@@ -246,7 +247,7 @@ function writesWentOn(context: GraderContext): Verdict {
     )
   }
   return pass(
-    `The member was replaced, and no write waited for longer than ${seconds(Math.max(outage.longestMs, 100))} s.`,
+    `The member was replaced, and writes paused for at most ${seconds(Math.max(outage.longestMs, 100))} s.`,
     whole.evidence,
   )
 }

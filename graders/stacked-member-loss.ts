@@ -35,7 +35,7 @@ const ETCD_CHECKS = ['etcd', 'etcd-readiness'].flatMap((name) => [
 function whatFails(context: GraderContext): Promise<Verdict> {
   return judgeAnswer(context, 'what-fails', isAnyOf(...ETCD_CHECKS), ({ said }) =>
     said
-      ? pass('The API server is running, and reports that it cannot reach etcd.')
-      : fail('not-that-check', 'That check passes, or does not exist.'),
+      ? pass('The API server is running but reports that it cannot reach etcd.')
+      : fail('not-that-check', 'That check either passes or does not exist.'),
   )
 }

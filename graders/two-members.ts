@@ -96,7 +96,7 @@ function writesStuck(context: GraderContext): Verdict {
       .some(({ exitMs }) => exitMs === null || exitMs > window.from + STUCK_FOR_MS)
     if (stuck.seen === 'yes' && lived) {
       return pass(
-        `${loss.node} was off, the member on ${other} kept running, and for ${seconds(lengthOf(stuck.value))} s no write succeeded.`,
+        `${loss.node} was off, the member on ${other} kept running, and no write succeeded for ${seconds(lengthOf(stuck.value))} s.`,
         loss.evidence,
       )
     }
@@ -114,7 +114,7 @@ function writesStuck(context: GraderContext): Verdict {
   if (current) {
     return fail(
       'back-too-soon',
-      `${current.node} was off for only ${seconds(lengthOf(current))} s, and an election may take that long. Leave it off for ${seconds(STUCK_FOR_MS)} s.`,
+      `${current.node} was off for only ${seconds(lengthOf(current))} s, and an election can take that long. Leave it off for ${seconds(STUCK_FOR_MS)} s.`,
       current.evidence,
     )
   }
@@ -124,7 +124,7 @@ function writesStuck(context: GraderContext): Verdict {
   if (killed) {
     return fail(
       'process-only',
-      `etcd on ${killed.node} exited, but its machine is still on. Power off the machine.`,
+      `etcd on ${killed.node} exited, but its node is still on. Power off the node.`,
       killed.evidence,
     )
   }
@@ -132,7 +132,7 @@ function writesStuck(context: GraderContext): Verdict {
     history,
     'nobody-lost',
     (node) => PAIR.includes(node),
-    'cp-1 and cp-2 have both had power all the time. Power off one of them.',
+    'Neither cp-1 nor cp-2 has been powered off yet. Power off one of them.',
   )
 }
 
@@ -140,7 +140,10 @@ function joined(context: GraderContext): Verdict {
   const { history } = context
   const learned = history.etcd('cp-3').find(({ ok, learner }) => ok && learner)
   if (learned) {
-    return pass(`cp-3 followed the leader as the learner ${learned.memberId}.`, learned.evidence)
+    return pass(
+      `cp-3 joined as learner ${learned.memberId} and followed the leader.`,
+      learned.evidence,
+    )
   }
   const blind = unobservable(context, ['members'])
   if (blind) return blind
@@ -163,12 +166,12 @@ function joined(context: GraderContext): Verdict {
   return third.learner
     ? fail(
         'new-member-not-started',
-        `The learner ${third.id} is listed, but the recorder has not seen it follow the leader yet.`,
+        `The learner ${third.id} is listed, but is not following the leader yet.`,
         list?.evidence,
       )
     : fail(
         'voter-at-once',
-        `The third member ${third.id} was added directly as a voter. Remove it, and add it as a learner.`,
+        `The third member ${third.id} was added directly as a voter. Remove it and add it again as a learner.`,
         list?.evidence,
       )
 }
@@ -183,19 +186,19 @@ function threeVoters(context: GraderContext): Verdict {
     return learner
       ? fail(
           'still-learner',
-          `The member ${learner.id} is a learner, so it has no vote yet. Promote it.`,
+          `The member ${learner.id} is still a learner, so it cannot vote. Promote it.`,
           list?.evidence,
         )
-      : fail('two-voters', 'Only two members vote. Add a third one.', list?.evidence)
+      : fail('two-voters', 'There are only two voters. Add a third one.', list?.evidence)
   }
   const healthy = intersection(history.etcdMembers().map((node) => successes(history.etcd(node))))
   const window = { from: list.from, to: context.now() }
   return judge(holdsFor(healthy, HOLDS_FOR_MS, window, history.gaps('etcd'), history.pauses()), {
-    yes: () => pass('Three voters have been healthy together for 10 s.', list.evidence),
+    yes: () => pass('All three voters have been healthy for 10 s.', list.evidence),
     no: () =>
       fail(
         'not-healthy-yet',
-        'Three voters are listed, but they have not been healthy together for 10 s yet. Wait.',
+        'Three voters are listed, but they have not all been healthy for 10 s yet. Wait.',
         list.evidence,
       ),
   })
@@ -236,19 +239,19 @@ function survived(context: GraderContext): Verdict {
   if (early && since === Infinity) {
     return fail(
       'learner-does-not-count',
-      'A machine was lost while cp-3 was a learner. A learner has no vote, so there were only two voters.',
+      'A node went down while cp-3 was a learner. A learner cannot vote, so there were only two voters.',
       early.evidence,
     )
   }
   return since === Infinity
     ? fail(
         'not-three-yet',
-        'Only two members vote. First add a third voter, then power off one of the three.',
+        'There are only two voters. First add a third voter, then power off one of the three.',
       )
     : powerKept(
         context.history,
         'nobody-lost',
         (node) => node.startsWith('cp-'),
-        'There are three voting members, and none of them has been lost yet. Power off one of their machines.',
+        'There are three voters, and none has been powered off yet. Power off one of their nodes.',
       )
 }

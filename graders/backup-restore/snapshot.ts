@@ -45,7 +45,7 @@ async function read({ query, signal }: GraderContext, file: string): Promise<Sna
   if (file === '') {
     return fail(
       'no-snapshot',
-      'There is no file snapshot.db in the home folder of the workstation. Save a snapshot there.',
+      'There is no snapshot.db in your home directory on the workstation. Save a snapshot there.',
     )
   }
   const argv = ['etcdutl', 'snapshot', 'status', SNAPSHOT, '-w', 'json']
@@ -56,14 +56,14 @@ async function read({ query, signal }: GraderContext, file: string): Promise<Sna
   if (snapshot && bytes % SECTOR_BYTES !== CHECKSUM_BYTES) {
     return fail(
       'not-a-snapshot',
-      '~/snapshot.db has no checksum at its end, so it is not a snapshot but a database that was copied while etcd was writing to it. Create it with etcdctl snapshot save.',
+      '~/snapshot.db has no trailing checksum, so it is a raw copy of etcd’s database file. Only a real snapshot counts. Create it with etcdctl snapshot save.',
     )
   }
   return (
     snapshot ??
     fail(
       'not-a-snapshot',
-      `etcdutl finds no snapshot in ~/snapshot.db, which has ${bytes} bytes. Create it with etcdctl snapshot save.`,
+      `etcdutl cannot read ~/snapshot.db (${bytes} bytes) as a snapshot. Create it with etcdctl snapshot save.`,
     )
   )
 }

@@ -21,10 +21,11 @@ export function testPassed({ history }: GraderContext): Verdict {
   const [frozen, ended] = [FROZEN, ENDED].map((topic) =>
     history.notes(topic).find(({ ms }) => ms >= began.ms),
   )
-  if (!ended) return fail('test-running', 'The test is running. Change nothing.')
+  if (!ended)
+    return fail('test-running', 'The test is still running. Wait, and do not change anything.')
   const evidence = [began, frozen, ended].flatMap((note) => note?.evidence ?? [])
   if (!began.values.areSame) {
-    const message = `The members run with different timers: ${began.values.timers}. Give all the same, ${RETRY}`
+    const message = `The members have different timers: ${began.values.timers}. Give them all the same values, ${RETRY}`
     return fail('members-differ', message, evidence)
   }
   const window = { from: began.ms, to: ended.ms }
@@ -39,15 +40,15 @@ export function testPassed({ history }: GraderContext): Verdict {
   const gap = history.gaps('etcd').find((each) => overlaps(each, window))
   if (noticedMs - frozen.ms > NOTICE_MS) {
     if (gap) return notObserved(gap)
-    const message = `The leader hung, and the others followed it for another ${after(Math.min(noticedMs, ended.ms))}. Shorten the election timeout, ${RETRY}`
+    const message = `The leader hung, and the others kept following it for another ${after(Math.min(noticedMs, ended.ms))}. Shorten the election timeout, ${RETRY}`
     return fail('slow-failover', message, evidence)
   }
   if (electedMs === Infinity) {
     if (gap) return notObserved(gap)
-    const message = `The leader hung, and in ${after(ended.ms)} the others elected no leader that lasted. Raise the election timeout, ${RETRY}`
+    const message = `The leader hung, and the others did not elect a stable leader within ${after(ended.ms)}. Raise the election timeout, ${RETRY}`
     return fail('no-leader', message, evidence)
   }
-  const failover = `When the leader hung, the others noticed after ${after(noticedMs)}, and had a new one after ${after(electedMs)}.`
+  const failover = `When the leader hung, the others detected it after ${after(noticedMs)} and had a new leader after ${after(electedMs)}.`
   const delay = `A delay of ${SPIKE_MS / 1000} s`
   return termAt(history, frozen.ms) > termAt(history, began.ms)
     ? fail(

@@ -77,9 +77,9 @@ export async function lostOne(context: GraderContext): Promise<Verdict> {
     return quorumLost(history).holding.some(({ to }) => to >= now)
       ? fail(
           'quorum-lost',
-          'More than one member is lost. Bring members back until only one is lost.',
+          'More than one member is down. Bring members back until only one is down.',
         )
-      : fail('none-lost', 'All three members answer. Stop one of them.')
+      : fail('none-lost', 'All three members are up. Stop one of them.')
   }
   const found = await query.get<ConfigMap>('/api/v1/namespaces/default/configmaps/one-lost', signal)
   const whoIn = (stretch: Interval): string =>
@@ -88,7 +88,7 @@ export async function lostOne(context: GraderContext): Promise<Verdict> {
     return found.status === 404
       ? fail(
           'configmap-missing',
-          `${whoIn(lost)} is lost, and two members continue. Create a ConfigMap named one-lost in the namespace default now.`,
+          `${whoIn(lost)} is down, and the other two members are still working. Create a ConfigMap named one-lost in the default namespace now.`,
           timeline.evidence(lost),
         )
       : unanswered(found)
@@ -105,7 +105,7 @@ export async function lostOne(context: GraderContext): Promise<Verdict> {
   if (!written) {
     return fail(
       'written-before',
-      'The ConfigMap named one-lost was not written while exactly one member was lost. Write it again while one is lost.',
+      'The ConfigMap named one-lost was not written while exactly one member was down. Create it again while one is down.',
       timeline.evidence(lost),
     )
   }
@@ -167,14 +167,14 @@ export function lostTwo(context: GraderContext): Verdict {
     return hasSurvivor(history, last)
       ? fail(
           'not-long-enough',
-          `etcd has had no leader for ${seconds(lengthOf(last))} s. This must last for ${LOST_FOR_MS / 1000} s, which is longer than an election.`,
+          `etcd has had no leader for ${seconds(lengthOf(last))} s. The outage must last ${LOST_FOR_MS / 1000} s, longer than any normal election.`,
           timeline.evidence(last),
         )
-      : fail('all-lost', 'No etcd member answers. Bring one of them back.')
+      : fail('all-lost', 'No etcd member is responding. Bring one of them back.')
   }
   return fail(
     'quorum-kept',
-    'etcd has a majority and a leader. Stop two members, so that both are lost at the same time.',
+    'etcd has a majority and a leader. Stop two members and keep both down.',
   )
 }
 
@@ -188,7 +188,7 @@ export function broughtBack(context: GraderContext): Verdict {
     if (gap) return notObserved(gap)
     return fail(
       'not-lost-yet',
-      'Two members have not been lost at the same time for long enough yet. First do the task in which you lose two members.',
+      'Two members have not been down together for long enough yet. First complete the task that stops two members.',
     )
   }
   const { holding } = quorumLost(history)
@@ -207,13 +207,13 @@ export function broughtBack(context: GraderContext): Verdict {
     {
       yes: ({ from }) =>
         pass(
-          `Writes through the balancer succeeded again ${seconds(Math.max(0, from - lost.to))} s after etcd had regained its majority.`,
+          `Writes through the balancer succeeded again ${seconds(Math.max(0, from - lost.to))} s after etcd regained quorum.`,
           [...timeline.evidence(lost), ...writes.evidence({ from, to: from + WRITES_BACK_MS })],
         ),
       no: () =>
         fail(
           'writes-not-back',
-          'etcd has a majority again. Writes must now succeed for a few seconds without a break.',
+          'etcd has a majority again. Writes must now succeed continuously for a few seconds.',
           timeline.evidence(lost),
         ),
     },

@@ -37,7 +37,7 @@ export async function recovered(context: GraderContext): Promise<Verdict> {
   if (!write?.ok) {
     return fail(
       'api-down',
-      'etcd has a leader, but no write through the load balancer succeeds yet. Wait until the API server is ready.',
+      'etcd has a leader, but writes through the load balancer are not succeeding yet. Wait until the API server is ready.',
     )
   }
   const { confirmed, onSurvivor } = drawOrders(seed)
@@ -46,7 +46,7 @@ export async function recovered(context: GraderContext): Promise<Verdict> {
   const blame =
     needless > 0 ? `${SURVIVOR} had ${needless} of these` : `${SURVIVOR} never received them`
   return pass(
-    `The API accepts writes again. ${lost.length} of ${confirmed.length} confirmed orders are lost, from ${lost[0]} on; ${blame}. ${revisionsOf(history)}`,
+    `The API accepts writes again. ${lost.length} of ${confirmed.length} confirmed orders are lost, starting with ${lost[0]}; ${blame}. ${revisionsOf(history)}`,
     write.evidence,
   )
 }
@@ -55,11 +55,11 @@ export async function recovered(context: GraderContext): Promise<Verdict> {
 export function withoutOneCluster(history: History): Verdict | null {
   const own = history.etcd(SURVIVOR, 'boot').at(-1)
   if (!own?.memberId)
-    return fail('etcd-off', `etcd on ${SURVIVOR} does not answer. Start it, or wait for it.`)
+    return fail('etcd-off', `etcd on ${SURVIVOR} is not responding. Start it, or wait for it.`)
   if (!own.ok) {
     return fail(
       'no-majority',
-      `etcd on ${SURVIVOR} has no leader, because it cannot reach a majority of the members on its list. Start a cluster that lists only this member.`,
+      `etcd on ${SURVIVOR} has no leader, because it cannot reach a majority of its listed members. Start a cluster that lists only this member.`,
       own.evidence,
     )
   }
@@ -71,7 +71,7 @@ export function withoutOneCluster(history: History): Verdict | null {
   if (strangers.length === 0) return null
   return fail(
     'two-clusters',
-    `There are two clusters that accept writes: one on ${SURVIVOR}, and one on ${listed(strangers)}. Stop etcd and the API servers there, and move their data away.`,
+    `Two clusters are accepting writes: one on ${SURVIVOR} and one on ${listed(strangers)}. Stop etcd and the API servers in the second one, and move its data aside.`,
     strangers.flatMap((node) => history.etcd(node).at(-1)?.evidence ?? []),
   )
 }
@@ -115,7 +115,7 @@ export async function lookAtOrders(
   if (kept.some((name) => !onSurvivor.includes(name))) {
     return fail(
       'old-members-used',
-      `The cluster has orders that only ${listed(LOST)} had. In a real outage that is the best result, but this task is to do without their data. Run lab reset.`,
+      `The cluster has orders that only ${listed(LOST)} had. In a real outage that is the best result, but this task is to recover without their data. Run lab reset.`,
     )
   }
   return inBackup.every((name) => kept.includes(name)) ? kept : DATA_GONE
@@ -123,7 +123,7 @@ export async function lookAtOrders(
 
 const DATA_GONE = fail(
   'data-gone',
-  'etcd has a leader, but it lacks orders that even the backup has. Restore a snapshot.',
+  'etcd has a leader, but is missing orders that even the backup has. Restore a snapshot.',
 )
 
 /** Compares the first revision of the present cluster with the last one that the lost members reported. */
@@ -137,5 +137,5 @@ function revisionsOf(history: History): string {
   const last = Math.max(...old)
   return first.firstRevision > last
     ? `The revision jumped from about ${last} to ${first.firstRevision}, so none is used twice.`
-    : `The revision went back from about ${last} to ${first.firstRevision}, so restart every client that watches.`
+    : `The revision went back from about ${last} to ${first.firstRevision}, so restart every client that has a watch.`
 }

@@ -45,7 +45,7 @@ export function leaseMoved(context: GraderContext): Verdict {
   if (done?.next) {
     const { loss, old, next } = done
     return pass(
-      `Without the etcd member on ${loss.node}, the controller manager there could not renew its lease. It gave up ${seconds((old.to ?? 0) - loss.from)} s after the member had stopped. ${shortIdentity(next)} acquired the lease ${seconds(next.from - loss.from)} s after the member had stopped.`,
+      `Without the etcd member on ${loss.node}, the controller manager there could not renew its Lease. It gave up ${seconds((old.to ?? 0) - loss.from)} s after the member stopped, and ${shortIdentity(next)} acquired the Lease after ${seconds(next.from - loss.from)} s.`,
       [...loss.evidence, ...old.evidence, ...next.holding.evidence],
     )
   }
@@ -55,7 +55,7 @@ export function leaseMoved(context: GraderContext): Verdict {
   if (!last) {
     return fail(
       'stop-first',
-      'The etcd member on the node of the leading controller manager has not been stopped yet. Do that first.',
+      'etcd has not been stopped on the active controller manager’s node yet. Do that first.',
     )
   }
   return notMoved(last)
@@ -66,26 +66,26 @@ function notMoved({ loss, old }: Move): Verdict {
   if (old.run?.exitMs != null && !lostLease(old.run)) {
     return fail(
       'ended-by-hand',
-      `The controller manager on ${loss.node} was stopped, but it must give up by itself. Stop only etcd.`,
+      `The controller manager on ${loss.node} was stopped, but it has to exit on its own. Stop only etcd.`,
       evidence,
     )
   }
   if (loss.to < Infinity) {
     return fail(
       'back-too-early',
-      `etcd on ${loss.node} was running again after ${seconds(loss.to - loss.from)} s, before the lease had moved. Stop etcd for longer.`,
+      `etcd on ${loss.node} came back after ${seconds(loss.to - loss.from)} s, before the Lease moved. Stop etcd for longer.`,
       evidence,
     )
   }
   return old.to === null
     ? fail(
         'still-trying',
-        `The controller manager on ${loss.node} is still trying to renew its lease, through an API server without etcd. Wait until it gives up.`,
+        `The controller manager on ${loss.node} is still trying to renew its Lease through an API server that has lost etcd. Wait until it gives up.`,
         evidence,
       )
     : fail(
         'no-takeover-yet',
-        `The controller manager on ${loss.node} has given up. Wait until another instance has acquired the lease and renewed it once.`,
+        `The controller manager on ${loss.node} has given up. Wait until another instance has acquired the Lease and renewed it once.`,
         evidence,
       )
 }
@@ -102,7 +102,7 @@ export function secondsUntilMoved(context: GraderContext): Promise<Verdict> {
     if (measured.length === 0) {
       return fail(
         'not-measured-yet',
-        'When you answered, the lease had not moved yet. First stop the etcd member on the node of the lease holder.',
+        'When you answered, the Lease had not moved yet. First stop etcd on the Lease holder’s node.',
       )
     }
     const right = measured.find((each) => Math.abs(each - said) <= TOLERANCE_SECONDS)
@@ -111,6 +111,6 @@ export function secondsUntilMoved(context: GraderContext): Promise<Verdict> {
           'not-the-difference',
           `Your answer differs from the time measured in this lab by more than ${TOLERANCE_SECONDS} s.`,
         )
-      : pass(`The lease had a new holder ${right.toFixed(1)} s after the member had stopped.`)
+      : pass(`The Lease had a new holder ${right.toFixed(1)} s after the member stopped.`)
   })
 }

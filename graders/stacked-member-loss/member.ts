@@ -106,14 +106,14 @@ export function memberStopped(context: GraderContext): Verdict {
   if (off && (off.exitMs ?? 0) > (last?.from ?? 0)) {
     return fail(
       'machine-lost',
-      `${off.node} lost power, and everything on it stopped. Stop only the etcd member, and leave its node running.`,
+      `${off.node} lost power, and everything on it stopped. Stop only the etcd member and leave its node running.`,
       off.evidence,
     )
   }
   if (!last) {
     return fail(
       'member-runs',
-      'Every control-plane node runs its etcd member. Stop the member on the node of the leading controller manager.',
+      'All three etcd members are running. Stop the one on the active controller manager’s node.',
     )
   }
   const also = alsoStopped(context, last)
@@ -127,19 +127,19 @@ export function memberStopped(context: GraderContext): Verdict {
   if (!last.ledThere) {
     return fail(
       'no-leader-there',
-      `etcd on ${last.node} stopped, but the leading controller manager was running on another node. Stop etcd on that node.`,
+      `etcd on ${last.node} stopped, but the active controller manager was on another node. Stop etcd on that node.`,
       last.evidence,
     )
   }
   return last.to < Infinity
     ? fail(
         'member-came-back',
-        `etcd on ${last.node} was running again after only ${seconds(last.to - last.from)} s. Stop it so that the kubelet does not restart it.`,
+        `etcd on ${last.node} came back after only ${seconds(last.to - last.from)} s. Stop it in a way that keeps the kubelet from restarting it.`,
         last.evidence,
       )
     : fail(
         'not-out-yet',
-        `etcd on ${last.node} has stopped. Wait until the API server there is no longer ready, and the balancer takes it out of rotation.`,
+        `etcd on ${last.node} has stopped. Wait until the API server there is no longer ready and the load balancer takes it out of rotation.`,
         last.evidence,
       )
 }
@@ -175,7 +175,7 @@ function effectsOf({ history, now }: GraderContext, { node, from, to, evidence }
     return fail('not-out-yet', `etcd on ${node} has stopped.`, evidence)
   }
   return pass(
-    `etcd on ${node} stopped. Its API server continued to run: it was unready after ${seconds(Math.max(0, unready - from))} s, and out of the balancer's rotation after ${seconds(Math.max(0, out - from))} s.`,
+    `etcd on ${node} stopped. Its API server kept running, but was not ready after ${seconds(Math.max(0, unready - from))} s and out of rotation after ${seconds(Math.max(0, out - from))} s.`,
     [
       ...evidence,
       ...ready.evidence({ from: unready, to: unready }),
@@ -200,7 +200,7 @@ export function broughtBack(context: GraderContext): Verdict {
       blind ??
       fail(
         'stop-first',
-        'The etcd member on the node of the leading controller manager has not been stopped yet. Do that first.',
+        'etcd has not been stopped on the active controller manager’s node yet. Do that first.',
       )
     )
   }
@@ -216,7 +216,7 @@ export function broughtBack(context: GraderContext): Verdict {
   const rotation = inRotation(history, BALANCER, node)
   const since = { from: to, to: context.now() }
   for (const [fact, name] of [
-    [member, 'its etcd member must follow a leader'],
+    [member, 'its etcd member must be following a leader'],
     [ready, 'its API server must be ready'],
     [rotation, 'its API server must be in rotation'],
   ] as const) {
@@ -240,10 +240,10 @@ export function broughtBack(context: GraderContext): Verdict {
   if (out.length > 0)
     return fail(
       'others-out',
-      `${node} has recovered, but the balancer has ${listed(out)} out of rotation. Bring all three API servers back.`,
+      `${node} has recovered, but the load balancer has ${listed(out)} out of rotation. Bring all three API servers back.`,
     )
   return pass(
-    `The etcd member on ${node} follows a leader again, and all three API servers are in rotation.`,
+    `The etcd member on ${node} has rejoined the cluster, and all three API servers are in rotation.`,
     [...ended.evidence, ...ready.evidence({ from: since.to - BACK_MS, to: since.to })],
   )
 }

@@ -41,12 +41,12 @@ function reply({ history }: Director): StartReply {
   if (commonLeader(history) === null) {
     return {
       refuse:
-        'the test needs three members that follow one leader. Wait a moment, or look for the reason: ssh NODE journalctl -u etcd',
+        'the test needs all three members to agree on a leader. Wait a moment, or find out why they do not: ssh NODE journalctl -u etcd',
     }
   }
   return {
     accept:
-      'The leader’s links are congested, and then the leader hangs. Change nothing until lab check tuned shows the result, in about half a minute.',
+      'The test congests the leader’s links, then freezes the leader. Change nothing until lab check tuned shows the result, in about half a minute.',
   }
 }
 

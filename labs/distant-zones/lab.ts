@@ -5,7 +5,7 @@ import { spreadOverZones } from './zones.ts'
 const MEASURE =
   'ssh etcd-1 "curl -sk -o /dev/null -w \'%{time_connect}\' https://etcd-3:2379" prints the time in seconds.'
 const SET_TIMERS =
-  'On each member, set ETCD_HEARTBEAT_INTERVAL and ETCD_ELECTION_TIMEOUT in a drop-in of etcd.service. Then run systemctl daemon-reload and systemctl restart etcd. The function tune in the lesson does that.'
+  'On each member, set ETCD_HEARTBEAT_INTERVAL and ETCD_ELECTION_TIMEOUT in a drop-in for etcd.service. Then run systemctl daemon-reload and systemctl restart etcd. The lesson’s tune function does that.'
 const RULE =
   'Set the heartbeat interval to about one round trip, and the election timeout to about ten: tune 300 3000. Then run lab start.'
 
@@ -22,14 +22,14 @@ export const lab = defineLab({
   tasks: [
     {
       id: 'round-trip',
-      title: 'How long is the round trip between etcd-1 and etcd-3?',
+      title: 'What is the round-trip time between etcd-1 and etcd-3?',
       points: 1,
       kind: 'question',
       answerHelp: 'A time, such as 40 ms.',
       hints: {
-        'one-way': ['A round trip is the way there and back.', MEASURE],
+        'one-way': ['A round trip is the time there and back.', MEASURE],
         'not-the-round-trip': [
-          'Measure on etcd-1, and time only the opening of the TCP connection. TLS and ssh take further round trips.',
+          'Measure on etcd-1, and time only the opening of the TCP connection. TLS and ssh add more round trips.',
           MEASURE,
         ],
         '*': ['Opening a TCP connection takes one round trip.', MEASURE],
@@ -37,32 +37,32 @@ export const lab = defineLab({
     },
     {
       id: 'near-leader',
-      title: 'Move the leadership to where most writes are fastest',
+      title: 'Move the leader to where most writes are fastest',
       points: 1,
       kind: 'do',
       hints: {
         '*': [
-          'The leader waits for one other member. Which members have a neighbour?',
+          'The leader waits for one other member. Which members have another one nearby?',
           'On the leader, run etcdctl move-leader ID, with the ID of etcd-1 or etcd-2 from etcdctl member list.',
         ],
       },
     },
     {
       id: 'too-short',
-      title: 'Make two running members fail to keep a leader for 10 s',
+      title: 'Leave two running members without a stable leader for 10 s',
       points: 2,
       kind: 'do',
       hints: {
         '*': [
-          'An election fails if the votes take longer than the election timeout. But etcd-1 and etcd-2 do not need the far vote as long as both run.',
+          'An election fails if the votes take longer than the election timeout. But etcd-1 and etcd-2 do not need the remote vote while both are running.',
           SET_TIMERS,
-          'Run tune 20 100. Then freeze the leader, for example with lab freeze etcd-1/etcd. A leader that is already elected may survive the loss of a follower.',
+          'Run tune 20 100. Then freeze the leader, for example with lab freeze etcd-1/etcd. A leader that is already elected may survive losing a follower.',
         ],
       },
     },
     {
       id: 'tuned',
-      title: 'Keep the leader through a delay of 2 s, and notice its failure within 10 s',
+      title: 'Keep the leader through a 2 s delay, but detect its failure within 10 s',
       points: 3,
       kind: 'do',
       hints: {
@@ -72,7 +72,7 @@ export const lab = defineLab({
           SET_TIMERS,
         ],
         'leader-changed': [
-          'The followers hear nothing for 2 s and one heartbeat interval. The election timeout must be longer than that.',
+          'The followers hear nothing for 2 s plus one heartbeat interval. The election timeout must be longer than that.',
           RULE,
         ],
         'slow-failover': [
@@ -80,7 +80,7 @@ export const lab = defineLab({
           RULE,
         ],
         'no-leader': [
-          'Without one of the near members, each vote takes a round trip to the far zone. The election timeout must be much longer than that.',
+          'With a local member down, each vote takes a round trip to the remote zone. The election timeout must be much longer than that.',
           RULE,
         ],
         '*': [SET_TIMERS, RULE],

@@ -12,8 +12,7 @@ const TEAMS = ['billing', 'shipping', 'search', 'returns'] as const
 
 const COMPACT =
   'Run ssh cp-1 etcdctl compact REVISION, with the revision from ssh cp-1 etcdctl endpoint status -w json'
-const DEFRAG =
-  'Run ssh NODE etcdctl defrag for one member after the other, and for the leader last.'
+const DEFRAG = 'Run ssh NODE etcdctl defrag on one member at a time, with the leader last.'
 
 export const lab = defineLab({
   id: 'etcd-nospace',
@@ -27,18 +26,18 @@ export const lab = defineLab({
   tasks: [
     {
       id: 'culprit',
-      title: 'Which ConfigMap fills etcd?',
+      title: 'Which ConfigMap filled etcd?',
       points: 1,
       kind: 'question',
       hints: {
         unanswered: [
           'Reads still work. Look for an object that is large and has been written often.',
-          'The version of a key is the number of its writes. See ssh cp-1 etcdctl get --prefix /registry/configmaps/ -w json',
-          'Multiply the size of each ConfigMap by its version. The command under this task in the lesson does that, and prints the largest one last.',
+          'A key’s version counts how often it has been written. See ssh cp-1 etcdctl get --prefix /registry/configmaps/ -w json',
+          'Multiply the size of each ConfigMap by its version. The command under this task in the lesson does that and prints the largest one last.',
         ],
         'not-the-culprit': [
-          'Many writes of a small object need little space. A few writes of a large object need much more.',
-          'Multiply the version of each key by the length of its value.',
+          'Many writes to a small object take little space. A few writes to a large one take much more.',
+          'Multiply each key’s version by the length of its value.',
         ],
         '*': ['lab answer culprit NAME'],
       },
@@ -51,7 +50,7 @@ export const lab = defineLab({
       hints: {
         'not-compacted': [
           'etcd keeps every version of every object until a compaction removes the old ones.',
-          'The API servers compact every five minutes, but they have to write to etcd for that, and etcd refuses writes now.',
+          'The API servers compact every five minutes, but that takes a write, and etcd is rejecting writes.',
           COMPACT,
         ],
         '*': [COMPACT],
@@ -59,17 +58,17 @@ export const lab = defineLab({
     },
     {
       id: 'defragment',
-      title: 'Defragment every member, to give the freed space back',
+      title: 'Defragment all three members to reclaim the space',
       points: 1,
       kind: 'do',
       hints: {
         'nothing-to-free': [
-          'Compact the history first. A defragmentation gives back only what a compaction has freed.',
+          'Compact the history first. Defragmentation only reclaims space that compaction has freed.',
           COMPACT,
         ],
         'not-defragmented': [
-          'A compaction frees pages inside the file, but the quota applies to the size of the whole file.',
-          'etcdctl defrag works only on the member to which it is sent.',
+          'Compaction frees pages inside the file, but the quota applies to the size of the whole file.',
+          'etcdctl defrag only affects the member you send it to.',
           DEFRAG,
         ],
         '*': [DEFRAG],
@@ -82,16 +81,16 @@ export const lab = defineLab({
       kind: 'do',
       hints: {
         'not-all-yet': [
-          'Which member leads? See the column IS LEADER of ssh cp-1 etcdctl endpoint status --cluster -w table',
-          'Begin with the members that do not lead.',
+          'Which member is the leader? Check the IS LEADER column in ssh cp-1 etcdctl endpoint status --cluster -w table',
+          'Start with the followers.',
           DEFRAG,
         ],
         'leader-first': [
-          'You cannot repeat this task in the running lab: the file of the leader is already small and will not shrink again.',
-          'Run lab reset, and find out which member leads before you defragment.',
+          'You cannot retry this task without a reset, because the leader’s file has already shrunk.',
+          'Run lab reset, and find the leader before you defragment.',
         ],
         'all-at-once': [
-          'Before you defragment the next member, check that the previous one answers again: ssh cp-1 etcdctl endpoint status --cluster -w table',
+          'Before you defragment the next member, check that the previous one is responding again: ssh cp-1 etcdctl endpoint status --cluster -w table',
           'Run lab reset, defragment one member, look at the table, and continue with the next member.',
         ],
         '*': [DEFRAG],
@@ -99,7 +98,7 @@ export const lab = defineLab({
     },
     {
       id: 'writable',
-      title: 'With the space freed, disarm the alarm, and have writes succeed again for 10 s',
+      title: 'With the space reclaimed, disarm the alarm and keep writes working for 10 s',
       points: 1,
       kind: 'do',
       hints: {
@@ -109,10 +108,10 @@ export const lab = defineLab({
           DEFRAG,
         ],
         'not-disarmed': [
-          'etcd does not end the alarm by itself, even when there is free space again.',
+          'etcd never clears the alarm on its own, even after you free space.',
           'ssh cp-1 etcdctl alarm disarm',
         ],
-        'not-writable-yet': ['Writes must succeed for ten seconds. Wait.'],
+        'not-writable-yet': ['Wait until writes have succeeded for 10 s.'],
         '*': ['ssh cp-1 etcdctl alarm disarm'],
       },
     },

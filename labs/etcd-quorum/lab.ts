@@ -15,15 +15,15 @@ export const lab = defineLab({
   tasks: [
     {
       id: 'leader',
-      title: 'Which member leads etcd?',
+      title: 'Which member is the etcd leader?',
       points: 1,
       kind: 'question',
       choices: ['cp-1', 'cp-2', 'cp-3'],
       hints: {
         unanswered: [
-          'Every member knows which one leads. Ask them with etcdctl on a control-plane node.',
-          `Run ${STATUS} and look at the column IS LEADER.`,
-          'The address of the leader shows its node: 172.30.0.11 is cp-1, 172.30.0.12 is cp-2 and 172.30.0.13 is cp-3. Then run lab answer leader NODE',
+          'Every member knows the leader. Query them with etcdctl on a control plane node.',
+          `Run ${STATUS} and look at the IS LEADER column.`,
+          'The leader’s address identifies its node: 172.30.0.11 is cp-1, 172.30.0.12 is cp-2 and 172.30.0.13 is cp-3. Then run lab answer leader NODE',
         ],
         'not-the-leader': [
           'When you answered, that member was not the leader.',
@@ -34,42 +34,42 @@ export const lab = defineLab({
     },
     {
       id: 'term',
-      title: 'What is the current Raft term of etcd?',
+      title: 'What is etcd’s current Raft term?',
       points: 1,
       kind: 'question',
       hints: {
         unanswered: [
-          'Each election begins a new term, and the terms are numbered.',
-          `Run ${STATUS} and look at the column RAFT TERM.`,
+          'Each election starts a new, numbered term.',
+          `Run ${STATUS} and look at the RAFT TERM column.`,
           'lab answer term NUMBER',
         ],
         'not-the-term': [
-          'Your answer may be the Raft index. That index grows with every write, but the term grows only with an election.',
+          'You may have given the Raft index. The index grows with every write, but the term only grows with an election.',
         ],
         '*': ['Answer with a whole number.'],
       },
     },
     {
       id: 'lose-one',
-      title: 'Lose one member, and try to create a ConfigMap named one-lost',
+      title: 'Stop one member, then try to create a ConfigMap named one-lost',
       points: 1,
       kind: 'do',
       hints: {
         'none-lost': [
-          'All three members answer. A member is lost when its process is not running, or cannot reach the other members.',
+          'All three members are up. A member counts as down when it is not running or cannot reach its peers.',
           'The kubelet runs etcd as long as etcd.yaml is in /etc/kubernetes/manifests.',
           STOP,
         ],
         'configmap-missing': [
-          'One member is lost. Can you still write?',
+          'One member is down. Can you still write?',
           'kubectl create configmap one-lost --from-literal=members=2',
         ],
         'written-before': [
-          'The ConfigMap was created before the member was lost, so it proves nothing.',
-          'Run kubectl delete configmap one-lost, and create the ConfigMap again while one member is lost.',
+          'The ConfigMap was created before the member went down, so it proves nothing.',
+          'Run kubectl delete configmap one-lost, then recreate it while one member is down.',
         ],
         'quorum-lost': [
-          'For this task, only one member may be lost. Losing two is the next task. Bring members back until only one is lost.',
+          'This task needs exactly one member down. Losing two is the next task.',
           'ssh NODE mv /root/etcd.yaml /etc/kubernetes/manifests/',
         ],
         '*': ['kubectl create configmap one-lost --from-literal=members=2'],
@@ -77,39 +77,36 @@ export const lab = defineLab({
     },
     {
       id: 'lose-two',
-      title: 'Lose two of the three members at the same time, for ten seconds',
+      title: 'Keep two of the three members down for 10 s',
       points: 1,
       kind: 'do',
       hints: {
         'quorum-kept': [
-          'Two of three members are a majority, so etcd continues to work.',
-          `Stop a second member, too: ${STOP}`,
+          'Two of three members are a majority, so etcd keeps working.',
+          `Stop a second member: ${STOP}`,
         ],
         'all-lost': [
-          'All three members are lost. Keep one, and see what it can do alone.',
+          'All three members are down. Keep one running and see what it can do alone.',
           'ssh NODE mv /root/etcd.yaml /etc/kubernetes/manifests/',
         ],
-        'not-long-enough': [
-          'Wait for ten seconds: a shorter outage could be an ordinary election.',
-        ],
+        'not-long-enough': ['Wait 10 s. A shorter outage could just be an election.'],
         '*': [STOP],
       },
     },
     {
       id: 'what-answered',
-      title:
-        'Try to read the note under /course/quorum while two members are lost. What does it say?',
+      title: 'With two members down, read the note at /course/quorum. What does it say?',
       points: 2,
       kind: 'question',
       hints: {
         unanswered: [
-          'The remaining member has all the data, but it cannot know whether its data is the newest.',
-          'By default, etcdctl get uses a linearizable read, which needs a majority. The option --consistency chooses another kind of read.',
-          'Run ssh NODE etcdctl get --consistency=s --print-value-only /course/quorum with the node of the remaining member.',
+          'The remaining member has a full copy of the data, but cannot tell whether it is current.',
+          'By default, etcdctl get uses a linearizable read, which needs a majority. The --consistency flag selects another kind of read.',
+          'Run ssh NODE etcdctl get --consistency=s --print-value-only /course/quorum, where NODE runs the remaining member.',
         ],
         'asked-with-a-majority': [
           'The note is right, but etcd had a majority when you answered. Which kind of read works without a majority?',
-          'Lose two members, read the note on the node of the remaining one, and answer while the two are still lost.',
+          'Stop two members, read the note from the remaining one, and answer while both are still down.',
         ],
         'not-the-note': ['ssh NODE etcdctl get --consistency=s --print-value-only /course/quorum'],
         '*': ['ssh NODE etcdctl get --consistency=s --print-value-only /course/quorum'],
@@ -117,20 +114,18 @@ export const lab = defineLab({
     },
     {
       id: 'bring-one-back',
-      title: 'Bring one member back, and watch the writes',
+      title: 'Bring one member back and watch writes resume',
       points: 1,
       kind: 'do',
       hints: {
-        'not-lost-yet': [
-          'First lose two members at the same time for ten seconds. An earlier task asks for that.',
-        ],
+        'not-lost-yet': ['First complete the earlier task: keep two members down for 10 s.'],
         'still-lost': [
           'One member alone cannot elect a leader. Two members are a majority.',
           'ssh NODE mv /root/etcd.yaml /etc/kubernetes/manifests/',
         ],
         'writes-not-back': [
-          'etcd has a majority again. The API servers need some seconds to notice that.',
-          'Wait, and watch the map.',
+          'etcd has a majority again. The API servers need a few seconds to become ready.',
+          'Wait and watch the map.',
         ],
         '*': ['ssh NODE mv /root/etcd.yaml /etc/kubernetes/manifests/'],
       },

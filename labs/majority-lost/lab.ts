@@ -4,8 +4,8 @@ import { loseMajority } from './set-up.ts'
 const COUNT =
   'ssh cp-1 etcdctl get --consistency=s --prefix --keys-only /registry/configmaps/shop/order-1 | grep -c order'
 const NEW_CLUSTER = [
-  'Every change of the member list needs a majority. Only a new cluster, with cp-1 as its only member, can do without one.',
-  'Either start etcd on its present data with --force-new-cluster, or restore a snapshot with an --initial-cluster that names only cp-1.',
+  'Every membership change needs quorum. The only way out is a new cluster with cp-1 as its sole member.',
+  'Either start etcd on its existing data with --force-new-cluster, or restore a snapshot with an --initial-cluster that lists only cp-1.',
   'On cp-1, add the line "- --force-new-cluster" below "- etcd" in /etc/kubernetes/manifests/etcd.yaml, with the same indentation.',
 ]
 const ETCD_OFF = [
@@ -17,20 +17,20 @@ const API_DOWN = [
   'After many crashes, the kubelet waits up to five minutes. Move the manifest to /root, wait a few seconds, and move it back.',
 ]
 const STALE = [
-  'An API server answers from its cache, and waits for revisions after the last one that it has seen.',
-  'Run crictl stop $(crictl ps -q --name kube-apiserver) on that node. The kubelet starts the server again, with an empty cache.',
+  'An API server serves from its cache and waits for revisions after the last one it saw.',
+  'Run crictl stop $(crictl ps -q --name kube-apiserver) on that node. The kubelet restarts it with an empty cache.',
 ]
 const TWO_CLUSTERS = [
-  'Two old members are a majority of the old list, so they need no permission from cp-1.',
-  'On cp-2 and cp-3, move all manifests to /root. When etcd has stopped, move /var/lib/etcd/member away.',
+  'The two old members are a majority of the old member list, so they have quorum without cp-1.',
+  'On cp-2 and cp-3, move all manifests to /root. When etcd has stopped, move /var/lib/etcd/member aside.',
 ]
 const FLAG = [
-  'The flag acts at every start of etcd, not only at the first one.',
+  'The flag applies every time etcd starts, not just the first time.',
   'ssh cp-1 sed -i /force-new-cluster/d /etc/kubernetes/manifests/etcd.yaml',
 ]
 const JOIN = [
-  'Take one machine at a time. Power it on, move its manifests to /root, and move /var/lib/etcd/member away.',
-  'Run etcdctl member add NODE --learner --peer-urls=https://ADDRESS:2380 on cp-1. Put the --initial-cluster that it prints into the etcd.yaml of that node, with --initial-cluster-state=existing.',
+  'Take one node at a time. Power it on, move its manifests to /root, and move /var/lib/etcd/member aside.',
+  'Run etcdctl member add NODE --learner --peer-urls=https://ADDRESS:2380 on cp-1. Put the --initial-cluster value it prints into that node’s etcd.yaml, along with --initial-cluster-state=existing.',
   'Move etcd.yaml back, run etcdctl member promote ID on cp-1, and then move the other manifests back.',
 ]
 
@@ -56,12 +56,12 @@ export const lab = defineLab({
           'Count only the keys that begin with order. ~/confirmed.txt has more orders than cp-1, and the backup has fewer.',
           COUNT,
         ],
-        '*': ['A member without a majority still answers serializable reads.', COUNT],
+        '*': ['A member without a majority still serves serializable reads.', COUNT],
       },
     },
     {
       id: 'recover',
-      title: 'Make the API accept writes again, without the data of cp-2 and cp-3',
+      title: 'Get the API accepting writes again without any data from cp-2 or cp-3',
       points: 3,
       kind: 'do',
       hints: {
@@ -71,12 +71,12 @@ export const lab = defineLab({
         'stale-cache': STALE,
         'two-clusters': TWO_CLUSTERS,
         'data-gone': [
-          'On an empty data directory, etcd starts an empty cluster. /root/backup.db on cp-1 still has the older orders.',
-          'Stop the API server and etcd, move /var/lib/etcd/member away, and run etcdutl snapshot restore as the lesson shows.',
+          'With an empty data directory, etcd starts an empty cluster. /root/backup.db on cp-1 still has the older orders.',
+          'Stop the API server and etcd, move /var/lib/etcd/member aside, and run etcdutl snapshot restore as the lesson shows.',
         ],
         'old-members-used': [
-          'One old member and cp-1 were a majority, so cp-1 has caught up, and there is nothing left to recover.',
-          'Run lab reset, and leave cp-2 and cp-3 off until this task has passed.',
+          'cp-1 regained quorum with an old member and caught up, so there is nothing left to recover.',
+          'Run lab reset and leave cp-2 and cp-3 off until this task has passed.',
         ],
         '*': NEW_CLUSTER,
       },
@@ -88,7 +88,7 @@ export const lab = defineLab({
       kind: 'do',
       hints: {
         'not-recovered': [
-          'lab check recover says what is missing. If that task has passed, lab check three says it.',
+          'Run lab check recover to see what is missing. If that task has passed, run lab check three.',
         ],
         'flag-left': FLAG,
         '*': FLAG,
@@ -101,7 +101,7 @@ export const lab = defineLab({
       kind: 'do',
       hints: {
         'no-majority': [
-          'Has the cluster been recovered? If so, a new voter that does not run has taken its majority: start that member.',
+          'If you had already recovered the cluster, it lost quorum when you added a voter that is not running. Start that member.',
           ...NEW_CLUSTER,
         ],
         'etcd-off': ETCD_OFF,

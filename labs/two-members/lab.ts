@@ -17,60 +17,60 @@ export const lab = defineLab({
   tasks: [
     {
       id: 'lose-one',
-      title: 'Power off one of the two members, and watch the writes for 10 s',
+      title: 'Power off one of the two nodes and watch writes for 10 s',
       points: 1,
       kind: 'do',
       hints: {
         'nobody-lost': [
-          'Power off a machine to see whether two members are enough.',
-          'Power off cp-1 or cp-2, on the map or with the command lab.',
+          'Power off a node to see whether two members are enough.',
+          'Power off cp-1 or cp-2, on the map or with lab power-off.',
           'lab power-off cp-2',
         ],
         'process-only': [
-          'The kubelet restarts a process within a second. A machine without power stays off.',
+          'The kubelet restarts a process within a second. A powered-off node stays down.',
           'lab power-off cp-2',
         ],
         'not-long-enough': [
-          'Leave the machine off for 10 s. An election takes about 2 s. If writes still fail after 10 s, an election cannot be the reason.',
+          'Leave the node off for 10 s. An election takes about 2 s. If writes still fail after 10 s, an election is not the cause.',
           'While you wait, try a write: kubectl create configmap anything --request-timeout=5s',
         ],
-        'back-too-soon': ['Leave the machine off for longer than 10 s.', 'lab power-off cp-2'],
+        'back-too-soon': ['Leave the node off for longer than 10 s.', 'lab power-off cp-2'],
         '*': ['lab power-off cp-2'],
       },
     },
     {
       id: 'join-third',
-      title: 'Let cp-3 join as a learner',
+      title: 'Add cp-3 as a learner',
       points: 1,
       kind: 'do',
       hints: {
         'not-added': [
-          'Both members must be running again, because a change of members is a write, too.',
-          'Run lab power-on NODE, then add cp-3 to the list of members.',
-          'Does etcdctl say "unhealthy cluster" for longer than 10 s? Then run it on the node that was off: the other member may not have noticed yet that this node is back.',
+          'Both members must be running again, because a membership change is also a write.',
+          'Run lab power-on NODE, then add cp-3 to the member list.',
+          'If etcdctl reports "unhealthy cluster" for more than 10 s, run it on the node that was off. The other member may not have reconnected yet.',
           ADD,
         ],
         'new-member-not-started': ['etcd has not been started on cp-3 yet.', START],
         'voter-at-once': [
           'Three voters are listed, but only two are running. Until cp-3 has caught up, the cluster cannot lose another member.',
-          'Remove the new member by its ID, and add it again with --learner.',
+          'Remove the new member by its ID and add it again with --learner.',
         ],
         '*': [ADD, START],
       },
     },
     {
       id: 'three-voters',
-      title: 'Make cp-3 a voter, and have three healthy voters for 10 s',
+      title: 'Promote cp-3 and keep three voters healthy for 10 s',
       points: 1,
       kind: 'do',
       hints: {
         'two-voters': ['cp-3 must join as a learner first.', ADD],
         'still-learner': [
-          'The learner has caught up by now. Promote it, so that it gets a vote.',
+          'The learner should have caught up by now. Promote it to a voter.',
           PROMOTE,
         ],
         'not-healthy-yet': [
-          'Wait until all three voters have been healthy for ten seconds in a row.',
+          'Wait until all three voters have been healthy for 10 s without interruption.',
           'ssh cp-1 etcdctl endpoint health --cluster',
         ],
         '*': [PROMOTE],
@@ -78,21 +78,21 @@ export const lab = defineLab({
     },
     {
       id: 'lose-one-again',
-      title: 'Power off one of the three members for 10 s, and see that writes continue',
+      title: 'Power off one of the three nodes for 10 s while writes continue',
       points: 2,
       kind: 'do',
       hints: {
         'not-three-yet': ['Add a third voter first.', PROMOTE],
-        'nobody-lost': ['Power off a machine, as in the first task.', 'lab power-off cp-2'],
+        'nobody-lost': ['Power off a node, as in the first task.', 'lab power-off cp-2'],
         'learner-does-not-count': [
-          'Which members have a vote? Run ssh cp-1 etcdctl member list -w table, and look at the column IS LEARNER.',
-          'Power the machine on, promote cp-3, and try again.',
+          'Which members are voters? Run ssh cp-1 etcdctl member list -w table and check the IS LEARNER column.',
+          'Power the node on, promote cp-3, and try again.',
           PROMOTE,
         ],
-        'not-long-enough': ['Leave the machine off for 10 s.'],
+        'not-long-enough': ['Leave the node off for 10 s.'],
         'writes-stopped': [
-          'Writes need two of the three members, and an API server whose own member is running.',
-          'Power on all machines, wait until the map shows three ready members and API servers, then power off only one.',
+          'Writes need two of the three members, and an API server whose local member is running.',
+          'Power on all nodes, wait until the map shows three ready members and API servers, then power off only one.',
           'Run lab power-on NODE, then lab power-off cp-2',
         ],
         '*': ['lab power-off cp-2'],
