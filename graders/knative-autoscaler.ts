@@ -71,13 +71,16 @@ function reportRefused({ history }: GraderContext): Verdict {
   if (down.length > 0)
     return fail(
       'no-request',
-      'No request for report has failed while the autoscaler was gone and no activator was Ready. Send one in that state.',
+      'No request for report has failed while the autoscaler was gone and no activator was Ready. Send one while the activator is unready.',
     )
   if (withoutAutoscaler(history).length === 0)
-    return fail('autoscaler-runs', 'An autoscaler has been Ready all the time. Take it away.')
+    return fail(
+      'autoscaler-runs',
+      'An autoscaler has been Ready the whole time. Power off its worker.',
+    )
   return fail(
     'activator-unharmed',
-    'No running activator has become unready while the autoscaler was gone. Leave the activator alone, and keep the autoscaler away for longer.',
+    'No running activator has become unready while the autoscaler was gone. Leave the activator alone, and keep the autoscaler down for longer.',
   )
 }
 
@@ -87,7 +90,7 @@ function shopMeanwhile(context: GraderContext): Verdict {
       ? choice(SHOP_ANSWERS.direct)
       : fail(
           'not-seen-yet',
-          'When you answered, the activator had not been unready for lack of an autoscaler. Do the first task first.',
+          'When you answered, no autoscaler outage had made the activator unready. Do the previous task first.',
           evidence,
         ),
   )

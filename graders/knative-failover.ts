@@ -56,7 +56,7 @@ function twoControllers(context: GraderContext): Verdict {
     unobservable(context, ['workloads']) ??
     fail(
       'one-controller',
-      'The Deployment named controller never had more than one Ready Pod. Add a second Pod as a standby.',
+      'The controller Deployment never had more than one Ready Pod. Add a second Pod as a standby.',
     )
   )
 }
@@ -79,7 +79,7 @@ function savedSeconds(context: GraderContext): Promise<Verdict> {
       const missing = shipped.length === 0 ? SHIPPED_SECONDS : TUNED_SECONDS
       return fail(
         'not-measured-yet',
-        `You answered before you had measured the failover after a crash with ${missing} s leases. Measure it to the end, and answer again.`,
+        `You answered before you had measured the failover after a crash with ${missing} s Leases. Wait for that failover to complete, then answer again.`,
       )
     }
     for (const before of shipped) {
@@ -95,7 +95,7 @@ function savedSeconds(context: GraderContext): Promise<Verdict> {
     }
     return fail(
       'not-the-difference',
-      `The difference that was measured in this lab is more than ${TOLERANCE_SECONDS} s away from your answer.`,
+      `Your answer is more than ${TOLERANCE_SECONDS} s off the difference measured in this lab.`,
     )
   })
 }

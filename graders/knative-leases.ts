@@ -41,11 +41,8 @@ function revisionHolder(context: GraderContext): Promise<Verdict> {
     const holding = holderOf(context, REVISION, ms)
     if (!holding) return nobody(context, REVISION)
     return isHolder(said, holding.identity)
-      ? pass(
-          `When you answered, the holder of the lease was ${holding.identity}.`,
-          holding.evidence,
-        )
-      : fail('not-the-holder', 'When you answered, the lease had another holder.')
+      ? pass(`When you answered, the Lease holder was ${holding.identity}.`, holding.evidence)
+      : fail('not-the-holder', 'When you answered, the Lease had a different holder.')
   })
 }
 
@@ -65,11 +62,8 @@ function autoscalerAddress(context: GraderContext): Promise<Verdict> {
     const holding = holderOf(context, AUTOSCALER, ms)
     if (!holding) return nobody(context, AUTOSCALER)
     return said === holding.identity.slice(holding.node.length + 1)
-      ? pass(
-          `When you answered, the holder of the lease was ${holding.identity}.`,
-          holding.evidence,
-        )
-      : fail('not-the-address', 'When you answered, the lease contained another address.')
+      ? pass(`When you answered, the Lease holder was ${holding.identity}.`, holding.evidence)
+      : fail('not-the-address', 'When you answered, the Lease contained a different address.')
   })
 }
 
@@ -80,6 +74,6 @@ function holderOf({ history }: GraderContext, lease: string, ms: number) {
 function nobody(context: GraderContext, lease: string): Verdict {
   return (
     unobservable(context, ['leases']) ??
-    fail('nobody-held-it', `The lease ${lease} had no holder when you answered.`)
+    fail('nobody-held-it', `The Lease ${lease} had no holder when you answered.`)
   )
 }

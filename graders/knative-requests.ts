@@ -35,21 +35,21 @@ function fromZero({ history }: GraderContext): Verdict {
   const done = served.find(({ pod }) => pod.deletingMs !== null)
   if (done)
     return pass(
-      `The request was held while ${done.pod.name} started, and got ${outcomeOf(done.request)}. The Pod was stopped afterwards.`,
+      `The request was held while ${done.pod.name} started, and got ${outcomeOf(done.request)}. The Pod was then scaled down.`,
       [...done.request.evidence, ...done.pod.evidence],
     )
   const [running] = served
   if (running)
     return fail(
       'still-running',
-      `${running.pod.name} has answered, and still runs. Send no request until Knative stops the Pod.`,
+      `${running.pod.name} responded and is still running. Wait for Knative to stop it, and send no more requests.`,
       running.pod.evidence,
     )
   const last = requests.at(-1)
-  if (!last) return fail('no-request', 'No request for report has ended yet. Send one.')
+  if (!last) return fail('no-request', 'No request for report has completed yet. Send one.')
   return fail(
     'not-from-zero',
-    `Your last request got ${outcomeOf(last)}, but not from a Pod that started for it. Wait until report has no Pod, then send a request and wait for the answer.`,
+    `Your last request got ${outcomeOf(last)}, but not from a Pod that started for it. Wait until report has no Pod, then send a request and wait for the response.`,
     last.evidence,
   )
 }
@@ -74,7 +74,7 @@ function heldLost({ history }: GraderContext): Verdict {
       )
     if (exit && isStarting)
       return pass(
-        `The activator ended while it held the request, which got ${outcomeOf(request)}.`,
+        `The activator exited while holding the request, which got ${outcomeOf(request)}.`,
         [...exit.evidence, ...request.evidence],
       )
   }
@@ -90,6 +90,6 @@ function heldLost({ history }: GraderContext): Verdict {
     )
   return fail(
     'none-lost',
-    'No activator has ended while it held a request. Ask for report while it has no Pod, and kill the activator before the answer comes.',
+    'No activator has exited while holding a request. Request report while it has no Pod, and kill the activator before the response arrives.',
   )
 }

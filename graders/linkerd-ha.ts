@@ -47,14 +47,14 @@ async function threeApart(context: GraderContext): Promise<Verdict> {
     if (replicas >= REPLICAS) continue
     return fail(
       'too-few-replicas',
-      `The Deployment linkerd-${component} asks for ${counted(replicas, 'replica')}. Each of ${COMPONENTS.join(', ')} needs ${REPLICAS}.`,
+      `The linkerd-${component} Deployment is set to ${counted(replicas, 'replica')}. Each of ${COMPONENTS.join(', ')} needs ${REPLICAS}.`,
     )
   }
   for (const [component, deployment] of found.deployments) {
     if (staysApart(deployment)) continue
     return fail(
       'no-anti-affinity',
-      `The scheduler may put two Pods of linkerd-${component} on one node. Forbid that with a required anti-affinity rule.`,
+      `The scheduler could put two linkerd-${component} Pods on one node. Add a required anti-affinity rule.`,
     )
   }
   for (const [component, deployment] of found.deployments) {
@@ -64,7 +64,7 @@ async function threeApart(context: GraderContext): Promise<Verdict> {
     return notPlaced(component, deployment, pods)
   }
   return pass(
-    `${REPLICAS} Pods of each component are ready, each on its own node, and a required rule keeps them apart.`,
+    `${REPLICAS} replicas of each component are ready, each on its own node, and a required rule keeps them apart.`,
     linesOf(context.history),
   )
 }
@@ -74,7 +74,7 @@ function notPlaced(component: Component, deployment: Deployment, pods: readonly 
   if (!why) {
     return fail(
       'not-available-yet',
-      `linkerd-${component} has ready Pods on ${counted(nodesOf(pods).size, 'node')}. It needs ${REPLICAS} ready Pods of its newest template, each on its own node.`,
+      `linkerd-${component} has ready Pods on ${counted(nodesOf(pods).size, 'node')}. It needs ${REPLICAS} ready, up-to-date Pods, each on its own node.`,
     )
   }
   const { replicas = 0, updatedReplicas = 0 } = deployment.status ?? {}
@@ -82,9 +82,9 @@ function notPlaced(component: Component, deployment: Deployment, pods: readonly 
   return old > 0 && mayBeMissing(deployment) === 0
     ? fail(
         'old-pod-stays',
-        `A new Pod of linkerd-${component} has no node, and the Deployment keeps ${counted(old, 'old Pod')}, because its update strategy does not allow any Pod to be missing. Let the Deployment remove an old Pod first. The scheduler reports: ${why}`,
+        `A new linkerd-${component} Pod has no node, and the Deployment keeps ${counted(old, 'old Pod')}, because its update strategy allows no unavailable Pods. Let the Deployment remove an old Pod first. The scheduler reports: ${why}`,
       )
-    : fail('too-few-nodes', `The scheduler finds no node for a Pod of linkerd-${component}: ${why}`)
+    : fail('too-few-nodes', `A linkerd-${component} Pod cannot be scheduled: ${why}`)
 }
 
 async function failClosed(context: GraderContext): Promise<Verdict> {
@@ -96,7 +96,7 @@ async function failClosed(context: GraderContext): Promise<Verdict> {
     (name) => context.history.webhooks({ name }).at(-1)?.evidence ?? [],
   )
   return pass(
-    'All three webhook configurations have the failurePolicy Fail: the API server refuses objects that Linkerd cannot check.',
+    'All three webhook configurations have failurePolicy Fail, so the API server rejects objects that Linkerd cannot check.',
     lines,
   )
 }

@@ -131,7 +131,7 @@ function blockedUpdate(context: GraderContext): Verdict {
       )
     : fail(
         'went-through',
-        'The update was not blocked: its new Pods got nodes.',
+        'The rollout was not blocked: its new Pods were scheduled.',
         longest.pod.evidence,
       )
 }
@@ -143,24 +143,20 @@ async function cured(context: GraderContext): Promise<Verdict> {
     if ((deployment.spec.replicas ?? 1) < REPLICAS_MIN) {
       return fail(
         'one-replica',
-        `linkerd-${component} has only one Pod, which is lost with its node. Run at least ${REPLICAS_MIN} replicas.`,
+        `linkerd-${component} has only one replica, so it cannot survive a node failure. Run at least ${REPLICAS_MIN} replicas.`,
       )
     }
     if (!staysApart(deployment)) {
       return fail(
         'same-node',
-        `The Pods of linkerd-${component} may now all run on one node. Keep them on different nodes.`,
+        `The linkerd-${component} Pods could now all land on one node. Keep them on different nodes.`,
       )
     }
   }
   for (const [component, deployment] of found.deployments) {
     const pods = found.podsOf(component)
     const why = pods.map(noNodeFor).find((reason) => reason !== null)
-    if (why)
-      return fail(
-        'still-waiting',
-        `The scheduler finds no node for a Pod of linkerd-${component}: ${why}`,
-      )
+    if (why) return fail('still-waiting', `A linkerd-${component} Pod cannot be scheduled: ${why}`)
     if (isRolledOut(deployment) && nodesOf(pods).size >= REPLICAS_MIN) continue
     return fail(
       'not-rolled-out',
@@ -174,7 +170,7 @@ async function cured(context: GraderContext): Promise<Verdict> {
   const budgets = await oneMayGo(context, REPLICAS_MIN)
   if (budgets.status !== 'pass') return budgets
   return pass(
-    `All Pods of ${COMPONENTS.join(', ')} are ready and on different nodes. The components can be updated, and a drain can evict their Pods.`,
+    `The replicas of ${COMPONENTS.join(', ')} are ready and on different nodes. Neither rollouts nor drains are blocked.`,
     linesOf(context.history),
   )
 }
@@ -189,12 +185,12 @@ function whyNotUpdatable(
     if (missing >= (deployment.spec.replicas ?? 1))
       return fail(
         'all-at-once',
-        `The strategy of linkerd-${component} lets an update remove all its Pods at the same time. Let it remove one at a time.`,
+        `The strategy of linkerd-${component} lets a rollout remove all its Pods at once. Let it remove one at a time.`,
       )
     if (missing === 0 && !hasRoomToSurge(deployment, topology.workers))
       return fail(
         'update-blocked',
-        `The strategy of linkerd-${component} lets an update remove no Pod before a new one is ready, and no node is free for a new one. Let it remove one Pod first.`,
+        `The strategy of linkerd-${component} keeps every old Pod until a new one is ready, but no node is free for a new one. Let it remove one Pod first.`,
       )
   }
   const cordoned = ['w-1', 'w-2'].find(
@@ -203,7 +199,7 @@ function whyNotUpdatable(
   if (cordoned)
     return fail(
       'node-cordoned',
-      `${cordoned} is cordoned, so an update could not replace the Pods there. Uncordon it.`,
+      `${cordoned} is cordoned, so a rollout could not replace the Pods there. Uncordon it.`,
     )
   return null
 }

@@ -37,7 +37,7 @@ export async function injectorBack(context: GraderContext): Promise<Verdict> {
   if (ready === 0) {
     return fail(
       'still-down',
-      `The Service ${INJECTOR} has no ready endpoint, so the API server cannot call the injector. Find out why.`,
+      `The ${INJECTOR} Service has no ready endpoint, so the API server cannot call the injector. Find out why.`,
       endpoints?.evidence,
     )
   }
@@ -47,11 +47,11 @@ export async function injectorBack(context: GraderContext): Promise<Verdict> {
   return ready < REPLICAS
     ? fail(
         'not-all-back',
-        `The injector answers, but only ${ready} of ${REPLICAS} Pods are ready. Bring all of them back.`,
+        `The injector responds, but only ${ready} of ${REPLICAS} Pods are ready. Bring all of them back.`,
         endpoints?.evidence,
       )
     : pass(
-        `A new Pod in the namespace shop now gets its proxy from one of ${ready} injectors, and would be refused if no injector answered.`,
+        `A new Pod in the shop namespace now gets its proxy from one of ${ready} injectors, and would be rejected if no injector responded.`,
         endpoints?.evidence,
       )
 }
@@ -90,13 +90,13 @@ async function ask({ query, signal, sightings, now }: GraderContext): Promise<Ve
     const why = stderr.trim().split('\n').at(-1) ?? ''
     return fail(
       'still-refused',
-      `The injector has endpoints, but the API server still refuses a Pod in the namespace shop: ${why}`,
+      `The injector has endpoints, but the API server still rejects Pods in the shop namespace: ${why}`,
     )
   }
   if (!sightings.has('admitted')) sightings.set('admitted', { from, to: now() })
   if (stdout.includes(`"name": "${PROXY}"`)) return null
   return fail(
     'still-refused',
-    'The injector has endpoints, but a new Pod in the namespace shop gets no proxy.',
+    'The injector has endpoints, but a new Pod in the shop namespace gets no proxy.',
   )
 }

@@ -28,7 +28,7 @@ export async function proxied(context: GraderContext): Promise<Verdict> {
     return found.status === 404
       ? fail(
           'no-pods',
-          'There is no Deployment named web in the namespace shop. Run lab reset to get it back.',
+          'There is no web Deployment in the shop namespace. Run lab reset to get it back.',
         )
       : unanswered(found)
   }
@@ -37,7 +37,7 @@ export async function proxied(context: GraderContext): Promise<Verdict> {
   if ([...containers, ...initContainers].some(({ name }) => name === PROXY)) {
     return fail(
       'proxy-by-hand',
-      `The Pod template of web itself contains the container ${PROXY}. Remove the container from the template, and let the injector add it to the Pods.`,
+      `The web Pod template itself contains the ${PROXY} container. Remove the container from the template, and let the injector add it to the Pods.`,
     )
   }
   const blind = unobservable(context, ['pods', 'processes'])
@@ -50,12 +50,11 @@ export async function proxied(context: GraderContext): Promise<Verdict> {
   if (bare) {
     return fail(
       'pod-without-proxy',
-      `${bare.name} has no ${PROXY}, because it was created while the API server did not call the injector. Delete this Pod, so that a new one replaces it.`,
+      `${bare.name} has no ${PROXY}, because it was created while the API server was skipping the injector. Delete the Pod so that it gets replaced.`,
       bare.evidence,
     )
   }
-  if (pods.length === 0 || replicas === 0)
-    return fail('no-pods', 'The Deployment named web has no Pods.')
+  if (pods.length === 0 || replicas === 0) return fail('no-pods', 'The web Deployment has no Pods.')
   const running = pods.filter(
     ({ ready, name }) =>
       ready &&
@@ -64,13 +63,10 @@ export async function proxied(context: GraderContext): Promise<Verdict> {
         .some(({ exitMs }) => exitMs === null),
   )
   return running.length >= Math.max(replicas, 2)
-    ? pass(
-        `${running.length} Pods of web are ready, each with its proxy running beside it.`,
-        evidence,
-      )
+    ? pass(`${running.length} web Pods are ready, each with a running proxy.`, evidence)
     : fail(
         'not-ready-yet',
-        `Ready Pods of web with a running proxy: ${running.length}. There must be at least ${Math.max(replicas, 2)}.`,
+        `Ready web Pods with a running proxy: ${running.length}. There must be at least ${Math.max(replicas, 2)}.`,
         evidence,
       )
 }

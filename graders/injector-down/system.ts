@@ -35,7 +35,7 @@ export function systemGoesOn(context: GraderContext): Verdict {
   const started = meanwhile.find(({ firstReadyMs }) => firstReadyMs !== null)
   if (started) {
     return pass(
-      `${started.name} was created in kube-system while no Pod could start in the namespace shop, and was ready ${seconds((started.firstReadyMs ?? 0) - started.firstSeenMs)} s later.`,
+      `${started.name} was created in kube-system while no Pod could start in the shop namespace, and was ready ${seconds((started.firstReadyMs ?? 0) - started.firstSeenMs)} s later.`,
       started.evidence,
     )
   }
@@ -51,7 +51,7 @@ export function systemGoesOn(context: GraderContext): Verdict {
   return backMs < Infinity
     ? fail(
         'injector-was-back',
-        'The namespace shop accepted Pods again before you started one in kube-system. Run lab reset to break the injector again.',
+        'The shop namespace accepted Pods again before you started one in kube-system. Run lab reset to break the injector again.',
       )
     : fail(
         'no-pod-there',

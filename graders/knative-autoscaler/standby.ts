@@ -34,7 +34,7 @@ export function standby({ history }: GraderContext): Verdict {
     verdicts.at(-1) ??
     fail(
       'no-worker-lost',
-      'No worker has been lost. Run a second autoscaler, then power off the worker of the leader.',
+      'No worker has been lost. Run a second autoscaler, then power off the leader’s worker.',
     )
   )
 }
@@ -53,12 +53,12 @@ function attempt(history: History, node: string, lost: Interval): Verdict {
   if (!leader)
     return fail(
       'not-the-leader',
-      `The leading autoscaler was not on ${node}. Bring ${node} back, and power off the worker of the Lease's holder.`,
+      `The autoscaler leader was not on ${node}. Bring ${node} back, and power off the Lease holder’s worker.`,
     )
   if (!pods.some((pod) => pod.node !== node && isReadyAt(pod, lost.from)))
     return fail(
       'no-standby',
-      `When ${node} was lost, no autoscaler was Ready on another node. Bring ${node} back, run one on each worker, and lose the leader again.`,
+      `When ${node} was lost, no autoscaler was Ready on another node. Bring ${node} back, run one on each worker, and power off the leader’s worker again.`,
       leader.evidence,
     )
 
@@ -77,14 +77,14 @@ function attempt(history: History, node: string, lost: Interval): Verdict {
   if (lost.to < Infinity)
     return fail(
       'came-back',
-      `${node} was back before the standby had started a Pod for a request. Lose the leader again, and wait for the answer.`,
+      `${node} was back before the standby had started a Pod for a request. Power off the leader’s worker again, and wait for the response.`,
     )
   const last = requests.at(-1)
   return fail(
     'not-served-yet',
     last
-      ? `Your last request got ${outcomeOf(last)}, but not from a Pod that the standby had started. Ask again when report has no Pod.`
-      : `${node} is lost, and no request for report has ended since. Send one, and wait for the answer.`,
+      ? `Your last request got ${outcomeOf(last)}, but not from a Pod that the standby had started. Try again when report has no Pod.`
+      : `${node} is down, and no request for report has completed since. Send one, and wait for the response.`,
     last?.evidence,
   )
 }

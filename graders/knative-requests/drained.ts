@@ -100,11 +100,11 @@ function customers(history: History, node: string, window: Interval): Verdict {
   if (!servers.some((pod) => pod.startsWith(revisionOf(SHOP))))
     return fail(
       'requests-failed',
-      `During the drain of ${node}, no answer came from a Pod of the shop. Reset the lab to restore the gateway.`,
+      `During the drain of ${node}, no response came from a shop Pod. Reset the lab to restore the gateway.`,
     )
   const slowestMs = Math.max(...samples.map((sample) => sample.slowestMs))
   return pass(
-    `${node} was drained, and all ${countOf(samples)} requests for the shop were answered. The slowest took ${seconds(slowestMs)} s.`,
+    `${node} was drained, and all ${countOf(samples)} shop requests succeeded. The slowest took ${seconds(slowestMs)} s.`,
     samples.flatMap(({ evidence }) => evidence),
   )
 }

@@ -13,6 +13,6 @@ export function minReplicas(history: History, name: string, ms: number): Autosca
 export function noAutoscaler(): Verdict {
   return fail(
     'no-autoscaler',
-    'The activator no longer has an autoscaler. Create one that keeps at least three Pods.',
+    'The activator no longer has an HPA. Create one with a minimum of three.',
   )
 }

@@ -50,10 +50,10 @@ function passed(ended: EndedController): Verdict {
   const times = taken.map(({ holding }) => holding.acquiredMs - ms)
   const first = seconds(Math.min(...times))
   const last = seconds(Math.max(...times))
-  const act = how === 'kill' ? 'was killed' : 'released its leases and ended'
+  const act = how === 'kill' ? 'was killed' : 'released its Leases and exited'
   const shares = sharesOf(taken, pod)
   return pass(
-    `${pod} ${act}. The first of its ${lost.length} leases had a new holder after ${first} s, the last after ${last} s. New holders: ${shares}.`,
+    `${pod} ${act}. The first of its ${lost.length} Leases had a new holder after ${first} s, the last after ${last} s. New holders: ${shares}.`,
     [...new Set([...linesOf(lost), ...linesOf(taken)])],
   )
 }
@@ -73,7 +73,7 @@ function obstacle(ended: EndedController, { how, leaseSeconds }: WantedEnd): Ver
   if (ended.how === 'power') {
     return fail(
       'machine-lost',
-      `${run.node} lost power, which also stopped ${pod}. Stop only the process, and leave the machine running.`,
+      `${run.node} lost power, which also stopped ${pod}. Stop only the process, and leave the node running.`,
       run.evidence,
     )
   }
@@ -82,11 +82,11 @@ function obstacle(ended: EndedController, { how, leaseSeconds }: WantedEnd): Ver
     // and not `other`.
     const end =
       run.signal === 'SIGKILL'
-        ? 'was killed by its kubelet, because its Pod was deleted by force or its probe failed'
-        : `ended with ${run.signal ?? `status ${run.code}`}`
+        ? 'was killed by its kubelet, because its Pod was force-deleted or its probe failed'
+        : `exited with ${run.signal ?? `status ${run.code}`}`
     return fail(
       'ended-otherwise',
-      `${pod} held ${lost.length} leases and ${end}. The task needs ${wish(how)}.`,
+      `${pod} held ${lost.length} Leases and ${end}. The task needs ${wish(how)}.`,
       run.evidence,
     )
   }
@@ -94,19 +94,19 @@ function obstacle(ended: EndedController, { how, leaseSeconds }: WantedEnd): Ver
     return how === 'kill'
       ? fail(
           'ended-by-term',
-          `${pod} could still release its leases. The task needs ${wish(how)}.`,
+          `${pod} had time to release its Leases. The task needs ${wish(how)}.`,
           run.evidence,
         )
       : fail(
           'ended-by-kill',
-          `${pod} was killed, so it could not release its leases. The task needs ${wish(how)}.`,
+          `${pod} was killed, so it could not release its Leases. The task needs ${wish(how)}.`,
           run.evidence,
         )
   }
   if (standbys.length === 0) {
     return fail(
       'no-standby',
-      `When ${pod} ended, no other controller was Ready, so the next leader had to be started first. Wait until two are Ready, and try again.`,
+      `When ${pod} exited, no other controller was Ready, so the next leader had to be started first. Wait until two are Ready, and try again.`,
       run.evidence,
     )
   }
@@ -117,7 +117,7 @@ function obstacle(ended: EndedController, { how, leaseSeconds }: WantedEnd): Ver
   ) {
     return fail(
       'other-timers',
-      `${pod} had leases of ${lasting} s. Kill a controller that has leases of ${leaseSeconds} s.`,
+      `${pod} held ${lasting} s Leases. Kill a controller that holds ${leaseSeconds} s Leases.`,
       linesOf(lost),
     )
   }
@@ -125,17 +125,19 @@ function obstacle(ended: EndedController, { how, leaseSeconds }: WantedEnd): Ver
 }
 
 const wish = (how: WantedEnd['how']): string =>
-  how === 'kill' ? 'a crash by SIGKILL, in a Pod that is not deleted' : 'a clean end by SIGTERM'
+  how === 'kill'
+    ? 'a crash from SIGKILL, without deleting the Pod'
+    : 'a clean shutdown with SIGTERM'
 
 function noTakeoverYet({ pod, lost, taken, ms, how }: EndedController, now: number): Verdict {
   const lasting = lost[0]?.holding.durationSeconds
   const rest =
     how === 'release'
-      ? 'The leases are free, and a standby looks at them again after the retry period.'
-      : `Each lease expires ${lasting} s after the standbys saw its last renewal.`
+      ? 'The Leases are free, and a standby will take them at its next poll.'
+      : `Each Lease expires ${lasting} s after the standbys saw its last renewal.`
   return fail(
     'no-takeover-yet',
-    `${pod} ended ${seconds(Math.max(0, now - ms))} s ago. Leases taken over and renewed so far: ${taken.length} of ${lost.length}. ${rest}`,
+    `${pod} exited ${seconds(Math.max(0, now - ms))} s ago. Leases taken over and renewed so far: ${taken.length} of ${lost.length}. ${rest}`,
     linesOf(lost),
   )
 }
@@ -154,7 +156,7 @@ function endedStandby(
       !ended.some((each) => each.run === run),
   )
   if (last?.run.exitMs == null) return null
-  const message = `${last.pod} ended, but it was a standby without leases, so nothing had to be taken over. Stop the leader instead.`
+  const message = `${last.pod} exited, but it was a standby with no Leases, so there was no failover. Stop the leader instead.`
   return { ms: last.run.exitMs, verdict: fail('standby-ended', message, last.run.evidence) }
 }
 
@@ -165,7 +167,7 @@ function notEnded({ history }: GraderContext): Verdict {
   const pods = [...new Set(holders.map(({ holding }) => holding.node))]
   return fail(
     'leader-not-ended',
-    `The leases are held by ${pods.join(' and ') || 'no controller'}. Stop a controller that holds leases while another controller is Ready.`,
+    `The Leases are held by ${pods.join(' and ') || 'no controller'}. Stop a controller that holds Leases while another controller is Ready.`,
     linesOf(holders),
   )
 }

@@ -108,7 +108,7 @@ function tryOf(
       return said(
         fail(
           'two-budgets',
-          `${node} is cordoned, but ${staying[0]?.name} is still on it. ${covering.map(({ name }) => name).join(' and ')} cover the same Pods, so the API server refuses every eviction. Keep only one budget.`,
+          `${node} is cordoned, but ${staying[0]?.name} is still on it. ${covering.map(({ name }) => name).join(' and ')} cover the same Pods, so the API server rejects every eviction. Keep only one budget.`,
           covering.flatMap(({ evidence }) => evidence),
         ),
       )
@@ -127,7 +127,7 @@ function tryOf(
     return said(
       fail(
         'deleted-not-evicted',
-        `${deleted.name} on ${node} was deleted, not evicted, so no budget was checked. Evict the Pods instead of deleting them.`,
+        `${deleted.name} on ${node} was deleted, which bypasses the budget. Evict the Pods instead of deleting them.`,
         deleted.evidence,
       ),
     )
@@ -167,14 +167,14 @@ function tryOf(
     return said(
       fail(
         'other-pods-left',
-        `The activator has left ${node}, but ${others.map(({ name }) => name).join(', ')} ${others.length > 1 ? 'are' : 'is'} still there. All Pods of Knative must leave.`,
+        `The activator has left ${node}, but ${others.map(({ name }) => name).join(', ')} ${others.length > 1 ? 'are' : 'is'} still there. Evict every Knative Pod from the node.`,
         first.evidence,
       ),
     )
   }
   return said(
     pass(
-      `${activators.map(({ name }) => name).join(', ')} left ${node} by eviction, ${seconds(from - cordoned.from)} s after the node was cordoned. At least ${LEAST} activators were Ready all the time.`,
+      `${activators.map(({ name }) => name).join(', ')} left ${node} by eviction, ${seconds(from - cordoned.from)} s after the node was cordoned. At least ${LEAST} activators stayed Ready throughout.`,
       activators.flatMap(({ evidence }) => evidence),
     ),
   )

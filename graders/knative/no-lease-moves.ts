@@ -40,13 +40,13 @@ export function noLeaseMoves(context: GraderContext): Verdict {
       if (held.length < RECONCILERS) {
         return fail(
           'not-held',
-          `Two controllers were Ready for long enough, but only ${held.length} of ${RECONCILERS} leases were held. Wait until all of them are held.`,
+          `Two controllers were Ready for long enough, but only ${held.length} of ${RECONCILERS} Leases were held. Wait until all of them are held.`,
           linesOf(held),
         )
       }
       const pods = [...new Set(held.map(({ holding }) => holding.node))].join(' and ')
       return pass(
-        `Two controllers were Ready for ${seconds(lengthOf(stretch))} s, and all ${held.length} leases stayed with ${pods}.`,
+        `Two controllers were Ready for ${seconds(lengthOf(stretch))} s, and all ${held.length} Leases stayed with ${pods}.`,
         [...two.evidence(stretch), ...linesOf(held)],
       )
     },
@@ -57,7 +57,7 @@ export function noLeaseMoves(context: GraderContext): Verdict {
       if (!last) {
         return fail(
           'one-controller',
-          'The Deployment named controller never had more than one Ready Pod. Scale it to two.',
+          'The controller Deployment never had more than one Ready Pod. Scale it to two.',
         )
       }
       // Moves after the end of the last period with two Ready controllers count, too: a terminating controller is no
@@ -66,12 +66,12 @@ export function noLeaseMoves(context: GraderContext): Verdict {
       return moved > 0
         ? fail(
             'lease-moved',
-            `A lease moved ${seconds(moved - last.from)} s after the second controller had become Ready. Leave both controllers running for ${STILL_MS / 1000} s.`,
+            `A Lease moved ${seconds(moved - last.from)} s after the second controller became Ready. Leave both controllers running for ${STILL_MS / 1000} s.`,
             two.evidence(last),
           )
         : fail(
             'not-long-enough',
-            `Two controllers were Ready for ${seconds(Math.min(last.to, since.to) - last.from)} s, and no lease moved. They must be Ready for ${STILL_MS / 1000} s.`,
+            `Two controllers were Ready for ${seconds(Math.min(last.to, since.to) - last.from)} s, and no Lease moved. They must be Ready for ${STILL_MS / 1000} s.`,
             two.evidence(last),
           )
     },

@@ -26,13 +26,13 @@ export async function oldPatch(context: GraderContext): Promise<Verdict> {
   if (!found.ok || value === undefined) {
     return fail(
       'no-patch',
-      `config-leader-election has no key ${KEY}. Add it, with a list that does not name the controller.`,
+      `config-leader-election has no ${KEY} key. Add it, and leave the controller out of the list.`,
     )
   }
   if (/\bcontroller\b/.test(value)) {
     return fail(
       'names-the-controller',
-      `${KEY} is "${value}", which names the controller. Leave the controller out of the list.`,
+      `${KEY} is "${value}", which includes the controller. Leave the controller out of the list.`,
     )
   }
   const blind = unobservable(context, ['leases', 'processes'])
@@ -58,7 +58,7 @@ export async function oldPatch(context: GraderContext): Promise<Verdict> {
   if (older) {
     return fail(
       'not-restarted',
-      `${older.holding.node} holds leases, but it started before the patch and has not read the new value. Restart all controllers.`,
+      `${older.holding.node} holds Leases, but it started before the patch and has not read the new value. Restart all controllers.`,
       linesOf([older]),
     )
   }
@@ -69,7 +69,7 @@ export async function oldPatch(context: GraderContext): Promise<Verdict> {
   if (held.length >= RECONCILERS) {
     const holders = [...new Set(held.map(({ holding }) => holding.node))].join(' and ')
     return pass(
-      `${KEY} is "${value}" and does not name the controller. ${holders} started after this change, and still acquired ${held.length} leases.`,
+      `${KEY} is "${value}" and does not include the controller. ${holders} started after this change and still acquired ${held.length} Leases.`,
       linesOf(held),
     )
   }

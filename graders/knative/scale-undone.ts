@@ -57,7 +57,7 @@ export async function scaleUndone(context: GraderContext): Promise<Verdict> {
     if (least === undefined) return noAutoscaler()
     return fail(
       'not-below',
-      `The Deployment named ${NAME} was never scaled below the minimum of its autoscaler, which is ${least} now. Scale it to a lower number.`,
+      `The ${NAME} Deployment was never scaled below its HPA minimum, currently ${least}. Scale it to a lower number.`,
     )
   }
   const rescaled = await query.get<Events>(EVENTS, signal)
@@ -72,26 +72,26 @@ export async function scaleUndone(context: GraderContext): Promise<Verdict> {
   if (last.undone) {
     return fail(
       'undone-by-hand',
-      `${NAME} was scaled to ${last.low.replicas} and back to ${last.undone.replicas}, but the autoscaler does not report that it scaled ${NAME} up. Scale ${NAME} down again, and wait for the autoscaler.`,
+      `${NAME} was scaled to ${last.low.replicas} and back to ${last.undone.replicas}, but no event shows that the HPA did it. Scale ${NAME} down again and wait for the HPA.`,
       [...last.low.evidence, ...last.undone.evidence],
     )
   }
   return last.low.replicas === 0
     ? fail(
         'switched-off',
-        `${NAME} was scaled to zero, which switches its autoscaler off. Scale it to a number above zero.`,
+        `${NAME} was scaled to zero, which disables its HPA. Scale it to a number above zero.`,
         last.low.evidence,
       )
     : fail(
         'waiting-for-the-autoscaler',
-        `${NAME} was scaled to ${last.low.replicas}. Its autoscaler has a minimum of ${last.min}, but has not reacted yet. Wait.`,
+        `${NAME} was scaled to ${last.low.replicas}. Its HPA has a minimum of ${last.min}, but has not reacted yet. Wait.`,
         last.low.evidence,
       )
 }
 
 function undoneBy(low: WorkloadChange, undone: WorkloadChange, min: number): Verdict {
   return pass(
-    `${NAME} was scaled to ${low.replicas}. ${seconds(undone.ms - low.ms)} s later its autoscaler, which has a minimum of ${min}, scaled it back to ${undone.replicas}.`,
+    `${NAME} was scaled to ${low.replicas}. ${seconds(undone.ms - low.ms)} s later its HPA, which has a minimum of ${min}, scaled it back to ${undone.replicas}.`,
     [...low.evidence, ...undone.evidence],
   )
 }

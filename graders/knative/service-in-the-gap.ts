@@ -105,10 +105,10 @@ function madeWhileActing({ history }: GraderContext, made: readonly Made[]): Ver
     .find(([first]) => LEASE.test(first?.lease ?? ''))
     ?.at(-1)
   const pod = turn?.holding.untilMs === null ? turn.holding.node : undefined
-  const now = pod ? `${pod} holds this lease now. ` : ''
+  const now = pod ? `${pod} holds this Lease now. ` : ''
   return fail(
     'made-while-acting',
-    `When you created ${made.map(({ metadata }) => metadata.name).join(', ')}, a controller held the lease for Knative Services, or the time without a holder was too short to be sure. ${now}Kill the holder of this lease, and create a Service before another controller takes over.`,
+    `When you created ${made.map(({ metadata }) => metadata.name).join(', ')}, a controller held the Service reconciler’s Lease, or the gap was too short to measure. ${now}Kill the holder of this Lease, and create a Service before another controller takes over.`,
   )
 }
 
@@ -141,7 +141,7 @@ const ownedBy = (all: readonly Made[], { metadata: { uid } }: Made): Made[] =>
 function waiting({ metadata: { name } }: Made, { ended, from }: Gap, now: number): Verdict {
   return fail(
     'waiting-for-takeover',
-    `${name} is stored, but no controller reconciles Knative Services now: ${ended.pod} ended ${seconds(now - from)} s ago. Wait until another controller takes over.`,
+    `${name} is stored, but no controller is reconciling Knative Services: ${ended.pod} exited ${seconds(now - from)} s ago. Wait until another controller takes over.`,
     linesOf(ended.lost),
   )
 }
@@ -149,7 +149,7 @@ function waiting({ metadata: { name } }: Made, { ended, from }: Gap, now: number
 function missing({ metadata: { name } }: Made, { ended }: Gap): Verdict {
   return fail(
     'not-reconciled',
-    `Another controller leads now, but ${name} still lacks its Configuration, its Revision or its Route.`,
+    `There is a new leader, but ${name} is still missing its Configuration, Revision or Route.`,
     linesOf(ended.taken),
   )
 }

@@ -26,26 +26,26 @@ export function threeActivators(context: GraderContext): Verdict {
   const evidence = [...autoscaler.evidence, ...(three ? ready.evidence(three) : [])]
   if (min >= WANTED && three) {
     return pass(
-      `The autoscaler of the activator has a minimum of ${min}, and ${WANTED} activators are Ready.`,
+      `The activator’s HPA has a minimum of ${min}, and ${WANTED} activators are Ready.`,
       evidence,
     )
   }
   if (min >= WANTED) {
     return fail(
       'not-ready-yet',
-      `The autoscaler of the activator has a minimum of ${min}, but fewer than ${WANTED} activators are Ready. Wait.`,
+      `The activator’s HPA has a minimum of ${min}, but fewer than ${WANTED} activators are Ready. Wait.`,
       evidence,
     )
   }
   return three
     ? fail(
         'scaled-by-hand',
-        `${WANTED} activators are Ready, but the minimum of their autoscaler is ${min}. Set it to at least ${WANTED}.`,
+        `${WANTED} activators are Ready, but their HPA minimum is ${min}. Set it to at least ${WANTED}.`,
         evidence,
       )
     : fail(
         'min-too-low',
-        `The minimum of the activator's autoscaler is ${min}. Set it to at least ${WANTED}.`,
+        `The activator’s HPA minimum is ${min}. Set it to at least ${WANTED}.`,
         evidence,
       )
 }

@@ -64,7 +64,7 @@ export async function tuned(context: GraderContext, wanted: Timers): Promise<Ver
   if (free.length > 0 && freeMs > FREE_FOR_LONG_MS) {
     return fail(
       'nobody-leads',
-      `${counted(free.length, 'lease')} ${agreed(free.length, 'has', 'have')} been free for ${seconds(freeMs)} s, and no controller takes ${agreed(free.length, 'it', 'them')}. Check the timers: config-leader-election says ${told.said}.`,
+      `${counted(free.length, 'Lease')} ${agreed(free.length, 'has', 'have')} been free for ${seconds(freeMs)} s, and no controller has taken ${agreed(free.length, 'it', 'them')}. Check the timers: config-leader-election says ${told.said}.`,
       linesOf(free),
     )
   }
@@ -87,7 +87,7 @@ export async function tuned(context: GraderContext, wanted: Timers): Promise<Ver
   const asWanted = held.filter((turn) => turn.run !== null && !isOld(turn))
   if (asWanted.length >= RECONCILERS) {
     return pass(
-      `${asWanted.length} leases of ${wanted['lease-duration']} s are held by controllers that started with the new timers.`,
+      `${asWanted.length} Leases of ${wanted['lease-duration']} s are held by controllers that started with the new timers.`,
       linesOf(asWanted),
     )
   }
@@ -96,26 +96,26 @@ export async function tuned(context: GraderContext, wanted: Timers): Promise<Ver
   if (gone.length > 0) {
     return fail(
       'not-all-held',
-      `${counted(gone.length, 'lease')} still ${agreed(gone.length, 'names', 'name')} a controller that has ended. Wait: it takes up to ${gone[0]?.holding.durationSeconds} s until such a lease expires.`,
+      `${counted(gone.length, 'Lease')} still ${agreed(gone.length, 'names', 'name')} a controller that has exited. Wait up to ${gone[0]?.holding.durationSeconds} s for the expiry.`,
       linesOf(gone),
     )
   }
   return old.length > 0
     ? fail(
         'not-restarted',
-        `config-leader-election says ${told.said}, but ${counted(old.length, 'lease')} of ${old[0]?.holding.durationSeconds} s ${agreed(old.length, 'is', 'are')} held by controllers that started before these values were written. Restart all controllers.`,
+        `config-leader-election says ${told.said}, but ${counted(old.length, 'Lease')} of ${old[0]?.holding.durationSeconds} s ${agreed(old.length, 'is', 'are')} held by controllers that started before these values were written. Restart all controllers.`,
         linesOf(old),
       )
     : fail(
         'not-all-held',
-        `Only ${asWanted.length} of ${RECONCILERS} leases ${agreed(asWanted.length, 'is', 'are')} held by controllers with the new timers so far. Wait.`,
+        `Only ${asWanted.length} of ${RECONCILERS} Leases ${agreed(asWanted.length, 'is', 'are')} held by controllers with the new timers so far. Wait.`,
         linesOf(held),
       )
 }
 
 function saidOf(data: Readonly<Record<string, string>>, wanted: Timers): string {
   return Object.keys(wanted)
-    .map((key) => `${key} ${data[key] ?? `not set (${SHIPPED[key as keyof Timers]} as shipped)`}`)
+    .map((key) => `${key} ${data[key] ?? `not set (${SHIPPED[key as keyof Timers]} by default)`}`)
     .join(', ')
 }
 

@@ -76,17 +76,17 @@ export function webhookStays(context: GraderContext): Verdict {
         )
       : fail(
           'one-webhook',
-          `The autoscaler of the webhook has a minimum of ${min}, but fewer than ${LEAST} Pods are Ready so far. Wait.`,
+          `The webhook’s HPA has a minimum of ${min}, but fewer than ${LEAST} Pods are Ready so far. Wait.`,
         )
   }
   return twoNow
     ? fail(
         'scaled-by-hand',
-        `Two webhook Pods are Ready, but the minimum of their autoscaler is ${min}. Set it to ${LEAST}.`,
+        `Two webhook Pods are Ready, but their HPA minimum is ${min}. Set it to ${LEAST}.`,
       )
     : fail(
         'one-webhook',
-        `There is one webhook Pod, and the minimum of its autoscaler is ${min}. Set it to ${LEAST}.`,
+        `There is one webhook Pod, and its HPA minimum is ${min}. Set it to ${LEAST}.`,
       )
 }
 
@@ -105,7 +105,7 @@ function judged({ now }: GraderContext, loss: Loss, one: Timeline): Verdict {
   if (now() < lostMs + AFTER_MS) {
     return fail(
       'none-lost',
-      `${pod} was lost ${seconds(now() - lostMs)} s ago. Wait while the effect on the Service named webhook is being observed.`,
+      `${pod} was lost ${seconds(now() - lostMs)} s ago. Wait while the lab watches the webhook Service’s endpoints.`,
       loss.evidence,
     )
   }
@@ -113,14 +113,11 @@ function judged({ now }: GraderContext, loss: Loss, one: Timeline): Verdict {
   const evidence = [...loss.evidence, ...one.evidence(window)]
   return judge(during(one.holding, window, one.gaps), {
     yes: () =>
-      pass(
-        `${pod} was lost, and the Service named webhook had an endpoint all the time.`,
-        evidence,
-      ),
+      pass(`${pod} was lost, and the webhook Service always had a ready endpoint.`, evidence),
     no: () =>
       fail(
         'fell-empty',
-        `When ${pod} was lost, the Service named webhook had no endpoint for a time. Wait until two Pods are Ready before you lose one.`,
+        `When ${pod} was lost, the webhook Service briefly had no ready endpoint. Wait until two Pods are Ready before you take one down.`,
         evidence,
       ),
   })

@@ -86,7 +86,7 @@ function notSeen(history: History, span: FaultSpan): Verdict {
   if (!refused(history, span)) {
     return fail(
       'failure-ignored',
-      `When ${node} was lost, ${INJECTOR_CONFIGURATION} had the failurePolicy Ignore, so a Pod could have been created without a proxy and without an error. Set the failurePolicy to Fail, then power off the node again.`,
+      `When ${node} was lost, ${INJECTOR_CONFIGURATION} had failurePolicy Ignore, so a Pod could silently have been created without a proxy. Set the failurePolicy to Fail, then power off the node again.`,
       evidence,
     )
   }
@@ -94,7 +94,7 @@ function notSeen(history: History, span: FaultSpan): Verdict {
   if (bare) {
     return fail(
       'pod-without-proxy',
-      `${bare.name} was created while ${node} was off, and has no container ${PROXY}.`,
+      `${bare.name} was created while ${node} was off, and has no ${PROXY} container.`,
       [...evidence, ...bare.evidence],
     )
   }
@@ -108,12 +108,12 @@ function notSeen(history: History, span: FaultSpan): Verdict {
   return to === Infinity
     ? fail(
         'no-new-pod',
-        `${node} is off. Injectors left on other nodes: ${elsewhere}. Scale up the Deployment named web in the namespace shop now, so that a new Pod starts with its proxy.`,
+        `${node} is off. Injectors left on other nodes: ${elsewhere}. Scale up the web Deployment in the shop namespace now, so that a new Pod starts with its proxy.`,
         evidence,
       )
     : fail(
         'back-too-soon',
-        `${node} was on again before a new Pod of web was created. Create one while the node is off.`,
+        `${node} was back on before a new web Pod was created. Create one while the node is off.`,
         evidence,
       )
 }

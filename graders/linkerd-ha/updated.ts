@@ -60,14 +60,14 @@ export function updated(context: GraderContext): Verdict {
   if (closed) {
     return fail(
       'too-few-nodes',
-      `The new Pod ${waiting.name} waits for a node, but ${closed} accepts no Pods, because it is cordoned or not Ready.`,
+      `The new Pod ${waiting.name} is waiting for a node, but ${closed} accepts no Pods, because it is cordoned or not Ready.`,
       waiting.evidence,
     )
   }
   return waiting
     ? fail(
         'update-stuck',
-        `The new Pod ${waiting.name} waits for a node, but no old Pod is removed to make room for it. Let the Deployment remove an old Pod first.`,
+        `The new Pod ${waiting.name} is waiting for a node, but no old Pod is removed to make room for it. Let the Deployment remove an old Pod first.`,
         waiting.evidence,
       )
     : fail(
@@ -109,11 +109,12 @@ function judgeUpdate(history: History, all: readonly Generation[], next: Generat
       `The injector was updated, but ${how}. Let the Deployment replace one Pod at a time.`,
       evidence,
     )
-  if (scaled) return takenDown(`it was scaled down to ${counted(scaled.replicas, 'Pod')} for that`)
+  if (scaled)
+    return takenDown(`it was scaled down to ${counted(scaled.replicas, 'Pod')} during the rollout`)
   return judge(during(some.holding, window, some.gaps), {
     yes: () =>
       pass(
-        `The injector was updated on ${REPLICAS} nodes within ${seconds(to - window.from)} s, and at least one of its Pods was ready all the time.`,
+        `The injector was updated on ${REPLICAS} nodes within ${seconds(to - window.from)} s, and at least one of its Pods stayed ready throughout.`,
         evidence,
       ),
     no: () => takenDown('for a moment none of its Pods was ready'),

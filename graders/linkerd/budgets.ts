@@ -47,20 +47,20 @@ export async function oneMayGo(context: GraderContext, pods: number): Promise<Ve
     if (!budget) {
       return fail(
         'no-budget',
-        `No PodDisruptionBudget covers the Pods of ${component}. Create one for each of ${COMPONENTS.join(', ')}.`,
+        `No PodDisruptionBudget covers the ${component} Pods. Create one for each of ${COMPONENTS.join(', ')}.`,
       )
     }
     if (second) {
       return fail(
         'two-budgets',
-        `${budget.metadata.name} and ${second.metadata.name} both cover the Pods of ${component}, so the API server refuses every eviction. Keep only one budget.`,
+        `${budget.metadata.name} and ${second.metadata.name} both cover the ${component} Pods, so the API server rejects every eviction. Keep only one budget.`,
       )
     }
     const together = COMPONENTS.filter((each) => isFor(budget, each))
     if (together.length > 1) {
       return fail(
         'shared-budget',
-        `${budget.metadata.name} covers the Pods of ${together.join(' and ')} together and lets only one of them be evicted at a time, but a drain has to evict one Pod of each. Create a separate budget for each component.`,
+        `${budget.metadata.name} covers ${together.join(' and ')} together and allows only one eviction at a time, but a drain has to evict a Pod from each. Create a separate budget for each component.`,
       )
     }
     const wrong = judged(budget, component, pods)
@@ -91,7 +91,7 @@ function judged({ metadata, status }: Budget, component: Component, pods: number
   const { expectedPods, currentHealthy, disruptionsAllowed } = status
   const seen = `The budget ${name} counts ${currentHealthy} of ${expectedPods} Pods as healthy, and allows ${counted(disruptionsAllowed, 'eviction')}.`
   if (currentHealthy < pods) {
-    return fail('too-few-pods', `${seen} There must be ${pods} healthy Pods of ${component}.`)
+    return fail('too-few-pods', `${seen} It needs ${pods} healthy ${component} Pods.`)
   }
   if (disruptionsAllowed === 0) {
     return fail(

@@ -54,7 +54,7 @@ export function whoIgnores(
         unobservable(context, ['webhooks']) ??
         fail(
           'policy-ignored',
-          `${name} has the failurePolicy ${last.failurePolicy}: if Linkerd does not answer, the API server accepts objects unchanged. Set it to Fail.`,
+          `${name} has failurePolicy ${last.failurePolicy}: if Linkerd does not respond, the API server accepts objects unchanged. Set it to Fail.`,
           last.evidence,
         )
       )
@@ -90,6 +90,6 @@ export async function whyNotAsked(
     ? null
     : fail(
         'namespace-exempt',
-        `The API server does not call the injector for Pods in the namespace ${namespace}, because a label or a selector exempts them. Remove that exemption.`,
+        `The API server does not call the injector for Pods in the ${namespace} namespace, because a label or a selector exempts them. Remove that exemption.`,
       )
 }

@@ -31,7 +31,7 @@ export function outage({ history }: GraderContext): Verdict {
   }
   return fail(
     'still-serving',
-    'The certificates have expired, but the shop is not waiting for a new Pod. Delete the Pod of stock.',
+    'The certificates have expired, but the shop is not waiting for a new Pod. Delete the stock Pod.',
     first.evidence,
   )
 }
@@ -48,13 +48,13 @@ export function recovered(context: GraderContext): Verdict {
   return judge(holdsFor(shop.holding, STABLE_MS, window, shop.gaps), {
     yes: (served) =>
       pass(
-        'Every proxy has a valid certificate, and the shop answers again.',
+        'Every proxy has a valid certificate, and the shop is responding again.',
         shop.evidence(served),
       ),
     no: () =>
       fail(
         'not-serving',
-        `Every proxy has a valid certificate. Wait until the shop has answered for ${STABLE_MS / 1000} s.`,
+        `Every proxy has a valid certificate. Wait until the shop has been healthy for ${STABLE_MS / 1000} s.`,
       ),
   })
 }

@@ -61,19 +61,20 @@ function badIssuer({ history, now }: GraderContext): Verdict | null {
 
 function oldProxies(history: History): Verdict | null {
   const proxies = sinceIssuer(history, PROXIES)
-  if (!proxies) return fail('proxies-waiting', 'The lab is asking the proxies. Wait a few seconds.')
+  if (!proxies)
+    return fail('proxies-waiting', 'The lab is querying the proxies. Wait a few seconds.')
   const [expired, waiting] = [namesIn(proxies, 'expired'), namesIn(proxies, 'waiting')]
   if (expired.length > 0) {
     return fail(
       'proxies-expired',
-      `identity has a valid issuer, but ${listed(expired)} still ${agreed(expired.length, 'has', 'have')} an expired certificate. Find out why in the log of a proxy.`,
+      `identity has a valid issuer, but ${listed(expired)} still ${agreed(expired.length, 'has', 'have')} an expired certificate. Check a proxy’s log to find out why.`,
       proxies.evidence,
     )
   }
   if (waiting.length === 0) return null
   return fail(
     'proxies-waiting',
-    `${listed(waiting)} ${agreed(waiting.length, 'has', 'have')} no certificate from the new issuer yet. Wait until every proxy has asked for one.`,
+    `${listed(waiting)} ${agreed(waiting.length, 'has', 'have')} no certificate from the new issuer yet. Wait until every proxy has renewed.`,
     proxies.evidence,
   )
 }

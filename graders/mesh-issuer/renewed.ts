@@ -31,7 +31,7 @@ export function renewed(context: GraderContext): Verdict {
     no: () =>
       fail(
         'requests-failed',
-        'Every proxy has a certificate from the new issuer, but requests to the shop failed during the renewal. Renew the issuer once more.',
+        'Every proxy has a certificate from the new issuer, but requests to the shop failed during the renewal. Renew the issuer again.',
         shop.evidence(window),
       ),
   })

@@ -43,19 +43,19 @@ export function destinationDown({ history }: GraderContext): Verdict {
   if (!outage) {
     return fail(
       'never-down',
-      'destination has had a ready Pod all the time. Stop it, and keep it down.',
+      'destination has had a ready Pod the whole time. Stop it, and keep it down.',
     )
   }
   const fresh = newStock(history, outage).at(-1)
   return fresh
     ? fail(
         'no-failure',
-        `${fresh.name} became ready while destination was down, but no request failed in that time. Keep destination down until the old Pod of stock has ended.`,
+        `${fresh.name} became ready while destination was down, but no request failed in that time. Keep destination down until the old stock Pod has exited.`,
         fresh.evidence,
       )
     : fail(
         'not-replaced',
-        'No new Pod of stock became ready while destination was down. Replace the Pod of stock while identity is running and destination is not.',
+        'No new stock Pod became ready while destination was down. Replace the stock Pod while identity is running and destination is not.',
       )
 }
 
@@ -64,7 +64,7 @@ export function recovered({ history, now }: GraderContext): Verdict {
   if (!stale) {
     return fail(
       'no-outage',
-      'The shop has not failed for lack of destination yet. Stop destination, and replace the Pod of stock.',
+      'No destination outage has taken the shop down yet. Stop destination, and replace the stock Pod.',
     )
   }
   const until = answeredUntil(history)
@@ -78,14 +78,14 @@ export function recovered({ history, now }: GraderContext): Verdict {
   if (last.to >= recent.from) {
     return fail(
       'still-failing',
-      `destination is ready, but a request got ${failureOf(last)} in the last ${STABLE_MS / 1000} s. Wait until the proxies have found destination again.`,
+      `destination is ready, but a request got ${failureOf(last)} in the last ${STABLE_MS / 1000} s. Wait for the proxies to reconnect to destination.`,
       last.evidence,
     )
   }
   return (
     unlessServed(history, recent, 'just now') ??
     pass(
-      `The shop answers again, and its Pods have their proxies. The last request failed ${seconds(last.to - stale.failed.from)} s after the first one.`,
+      `The shop is responding again, and its Pods have their proxies. The last request failed ${seconds(last.to - stale.failed.from)} s after the first one.`,
       [...stale.failed.evidence, ...last.evidence],
     )
   )

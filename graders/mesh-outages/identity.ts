@@ -16,7 +16,7 @@ const WAIT_MS = 10_000
 export function identityDown({ history }: GraderContext): Verdict {
   return (
     bestOf(outagesOf(history, 'identity').map((outage) => judgeOutage(history, outage))) ??
-    fail('never-down', 'identity has had a ready Pod all the time. Stop it, and keep it down.')
+    fail('never-down', 'identity has had a ready Pod the whole time. Stop it, and keep it down.')
   )
 }
 
@@ -29,7 +29,7 @@ function judgeOutage(history: History, outage: Interval): Verdict {
     bestOf(created.map((pod) => judgePod(history, pod, outage))) ??
     fail(
       'no-new-pod',
-      'No Pod with a proxy was created while identity was down. Create one in the namespace shop while identity is down.',
+      'No meshed Pod was created while identity was down. Create one in the shop namespace while identity is down.',
     )
   )
 }
@@ -40,7 +40,7 @@ function judgePod(history: History, pod: PodLife, outage: Interval): Verdict {
   if (waitEnd - firstSeenMs < WAIT_MS) {
     return fail(
       'too-short',
-      `${name} waited for only ${seconds(waitEnd - firstSeenMs)} s. Wait until the Pod of identity is gone, create another Pod, and leave both as they are for 10 s.`,
+      `${name} waited for only ${seconds(waitEnd - firstSeenMs)} s. Wait until the identity Pod is gone, create another Pod, and leave both as they are for 10 s.`,
       evidence,
     )
   }
@@ -52,12 +52,12 @@ function judgePod(history: History, pod: PodLife, outage: Interval): Verdict {
   if (firstReadyMs === null) {
     return fail(
       'still-waits',
-      `${name} has not started, and the shop has answered every request. Start identity again, and wait until that Pod is ready.`,
+      `${name} has not started, and every shop request has succeeded. Start identity again, and wait until that Pod is ready.`,
       evidence,
     )
   }
   return pass(
-    `${name} was ready only after ${seconds(firstReadyMs - firstSeenMs)} s. The shop answered every request while this Pod waited for identity.`,
+    `${name} took ${seconds(firstReadyMs - firstSeenMs)} s to become ready. No shop request failed while it waited for identity.`,
     evidence,
   )
 }

@@ -29,7 +29,7 @@ export function leaseHolder(context: GraderContext): Promise<Verdict> {
       return pass(`When you answered, ${said.name} held the Lease.`, holding.evidence)
     return (
       unobservable(context, ['leases']) ??
-      fail('not-the-holder', 'When you answered, the Lease did not name that Pod. Read it again.')
+      fail('not-the-holder', 'When you answered, that Pod did not hold the Lease. Read it again.')
     )
   })
 }
@@ -37,7 +37,7 @@ export function leaseHolder(context: GraderContext): Promise<Verdict> {
 export function holderLost({ history }: GraderContext): Verdict {
   return (
     bestOf(faultSpans(history, 'power-off').map((loss) => judgeLoss(history, loss))) ??
-    fail('nothing-lost', 'No node has lost power. Power off the worker of the Lease’s holder.')
+    fail('nothing-lost', 'No node has lost power. Power off the Lease holder’s worker.')
   )
 }
 
@@ -48,14 +48,14 @@ function judgeLoss(history: History, loss: FaultSpan): Verdict {
   if (!held || holder?.node !== node || (holder.deletedMs ?? Infinity) < from) {
     return fail(
       'wrong-node',
-      `The holder of the Lease was not on ${node}. Power ${node} on, and wait for its Pods. Then power off the worker of the holder.`,
+      `The Lease holder was not on ${node}. Power ${node} on, and wait for its Pods. Then power off the holder’s worker.`,
       evidence,
     )
   }
   if (servingAt(history, 'destination', from).length === 0) {
     return fail(
       'no-standby',
-      `The only ready Pod of destination was on ${node}, so no Pod was there to take the Lease. Power ${node} on, and add a replica first.`,
+      `The only ready destination Pod was on ${node}, so there was no standby to take over the Lease. Power ${node} on, and add a replica first.`,
       evidence,
     )
   }
@@ -65,7 +65,7 @@ function judgeLoss(history: History, loss: FaultSpan): Verdict {
   if (!next) {
     return fail(
       'no-takeover',
-      `No other Pod has taken the Lease from ${held.identity} while ${node} was off. Keep the worker of the holder off for 30 s.`,
+      `No other Pod has taken the Lease from ${held.identity} while ${node} was off. Keep the holder’s worker off for 30 s.`,
       evidence,
     )
   }
@@ -73,7 +73,7 @@ function judgeLoss(history: History, loss: FaultSpan): Verdict {
   return (
     unlessServed(history, window, `after ${node} lost power`) ??
     pass(
-      `${next.identity} took the Lease ${seconds(next.acquiredMs - from)} s after ${node} lost power, and ${seconds(next.acquiredMs - held.lastRenewedMs)} s after the last renewal. The shop answered every request.`,
+      `${next.identity} took the Lease ${seconds(next.acquiredMs - from)} s after ${node} lost power, and ${seconds(next.acquiredMs - held.lastRenewedMs)} s after the last renewal. No shop request failed.`,
       [...evidence, ...next.evidence],
     )
   )

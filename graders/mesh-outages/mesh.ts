@@ -52,7 +52,7 @@ export function outsideMesh(history: History, window: Interval): Verdict | null 
   if (!bare) return null
   return fail(
     'not-meshed',
-    `${bare.name} ran without a proxy, so its requests were not protected by the mesh. Give the Pods of the shop their proxies again.`,
+    `${bare.name} ran without a proxy, so its requests were not protected by the mesh. Restore the proxies in the shop’s Pods.`,
     bare.evidence,
   )
 }
@@ -66,7 +66,7 @@ export const answeredUntil = (history: History): number =>
   history.app(SHOP_PROBE.name).at(-1)?.to ?? -Infinity
 
 export const failureOf = ({ status }: AppSample): string =>
-  status === null ? 'no answer' : `the status ${status}`
+  status === null ? 'no response' : `status ${status}`
 
 /**
  * Null if the shop answered every request of `window` through the mesh; otherwise the verdict. `when` names the window
@@ -77,7 +77,7 @@ export function unlessServed(history: History, window: Interval, when: string): 
   if (failed) {
     return fail(
       'shop-failed',
-      `A request to the shop got ${failureOf(failed)} ${when}. Wait until the shop answers, and try again.`,
+      `A request to the shop got ${failureOf(failed)} ${when}. Wait until the shop responds, and try again.`,
       failed.evidence,
     )
   }

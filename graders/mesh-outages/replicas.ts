@@ -35,7 +35,7 @@ export function rolloutSurvives({ history }: GraderContext): Verdict {
   const losses = faultSpans(history, 'power-off').filter(({ node }) => node.startsWith('w-'))
   return (
     bestOf(losses.map((loss) => judgeLoss(history, loss))) ??
-    fail('nothing-lost', 'No worker has lost power. Power one off, then replace the Pod of stock.')
+    fail('nothing-lost', 'No worker has lost power. Power one off, then replace the stock Pod.')
   )
 }
 
@@ -45,7 +45,7 @@ function judgeLoss(history: History, loss: FaultSpan): Verdict {
   if (lost.length > 0) {
     return fail(
       'component-lost',
-      `Without ${node}, no ready Pod of ${listed(lost)} was left. Power ${node} on, and run each component on both workers first.`,
+      `Without ${node}, no ready replica of ${listed(lost)} was left. Power ${node} on, and run each component on both workers first.`,
       evidence,
     )
   }
@@ -55,14 +55,14 @@ function judgeLoss(history: History, loss: FaultSpan): Verdict {
   if (!hit) {
     return fail(
       'nothing-there',
-      `${node} did not have a ready Pod of each component, so its loss does not test all three. Power ${node} on, and run each component on both workers first.`,
+      `${node} did not have a ready replica of each component, so its loss does not test all three. Power ${node} on, and run each component on both workers first.`,
       evidence,
     )
   }
   const created = shopPods(history, 'stock').filter(({ firstSeenMs }) => covers(loss, firstSeenMs))
   return (
     bestOf(created.map((pod) => judgeRollout(history, pod, loss))) ??
-    fail('no-new-pod', `No Pod of stock was created while ${node} was off. Replace it.`, evidence)
+    fail('no-new-pod', `No stock Pod was created while ${node} was off. Replace it.`, evidence)
   )
 }
 
@@ -77,7 +77,7 @@ function judgeRollout(history: History, pod: PodLife, loss: FaultSpan): Verdict 
   if (replacedMs >= loss.to || !isReadyAt(pod, replacedMs)) {
     return fail(
       'not-replaced',
-      `${name} has not replaced the old Pod of stock while ${loss.node} was off. Keep the worker off until the new Pod is ready and the old one is gone.`,
+      `${name} has not replaced the old stock Pod while ${loss.node} was off. Keep the worker off until the new Pod is ready and the old one is gone.`,
       pod.evidence,
     )
   }
@@ -85,7 +85,7 @@ function judgeRollout(history: History, pod: PodLife, loss: FaultSpan): Verdict 
   return (
     unlessServed(history, window, `while ${name} replaced the old Pod`) ??
     pass(
-      `With ${loss.node} off, ${name} got its proxy and its certificate, and replaced the old Pod. The shop answered every request.`,
+      `With ${loss.node} off, ${name} got its proxy and its certificate, and replaced the old Pod. No shop request failed.`,
       [...loss.evidence, ...pod.evidence],
     )
   )

@@ -15,7 +15,7 @@ export const lab = defineLab({
   tasks: [
     {
       id: 'refused-by',
-      title: 'Which webhook could not be called for the Pods of web?',
+      title: 'Which webhook call is failing for the web Pods?',
       points: 1,
       kind: 'question',
       sameInEveryRun: true,
@@ -23,19 +23,19 @@ export const lab = defineLab({
         unanswered: [
           'A Deployment creates a ReplicaSet, and the ReplicaSet creates Pods. Which of these objects reports an error?',
           'Run kubectl -n shop describe replicaset, and read the events.',
-          'The name is in quotation marks after "failed calling webhook".',
+          'The name is in quotes after "failed calling webhook".',
         ],
         'wrong-answer': [
-          'The events of the ReplicaSet contain the name.',
+          'The ReplicaSet’s events contain the name.',
           'kubectl -n shop get events --field-selector reason=FailedCreate',
-          'The name is in quotation marks after "failed calling webhook".',
+          'The name is in quotes after "failed calling webhook".',
         ],
         '*': ['lab answer refused-by NAME, with the name of the webhook.'],
       },
     },
     {
       id: 'system-goes-on',
-      title: 'Start a Pod of your own in kube-system while no Pod can start in the namespace shop',
+      title: 'Start your own Pod in kube-system while shop is still blocked',
       points: 1,
       kind: 'do',
       hints: {
@@ -46,7 +46,7 @@ export const lab = defineLab({
         ],
         'not-ready-yet': ['The API server has accepted the Pod. Wait until the Pod is ready.'],
         'injector-was-back': [
-          'When you started your Pod in kube-system, Pods could already start in the namespace shop again. So your Pod proves nothing.',
+          'When you started your Pod in kube-system, the shop namespace was already accepting Pods again, so your Pod proves nothing.',
           'lab reset breaks the injector again.',
           'After the reset: kubectl -n kube-system run still-works --image=halab.dev/web:1',
         ],
@@ -55,7 +55,7 @@ export const lab = defineLab({
     },
     {
       id: 'cause',
-      title: 'Why does the injector not answer?',
+      title: 'Why is the webhook call failing?',
       points: 1,
       kind: 'question',
       choices: BREAKS.map(({ cause }) => cause),
@@ -66,52 +66,50 @@ export const lab = defineLab({
           'Either the Pods have no node, or the Pods are ready but the Service has no endpoints, or the API server does not trust the certificate. lab linkerd-check detects the first and the last of these causes.',
         ],
         'wrong-answer': [
-          'Does the injector have Pods? Are they ready? Are they endpoints of its Service?',
+          'Does the injector have Pods? Are they ready? Does its Service list them as endpoints?',
           'kubectl -n linkerd get pods,endpointslices -o wide',
-          'If no Pod is ready, the Pods find no node. If Pods are ready but there are no endpoints, the Service selects none of them. If there are endpoints, the certificate is the cause.',
+          'If no Pod is ready, they cannot be scheduled. If Pods are ready but there are no endpoints, the Service selects none of them. If there are endpoints, the certificate is the cause.',
         ],
         '*': ['Choose the cause that matches what you have seen.'],
       },
     },
     {
       id: 'injector-back',
-      title: 'Repair the injector, and leave its webhook as strict as it was',
+      title: 'Fix the injector without weakening its webhook',
       points: 2,
       kind: 'do',
       hints: {
         'still-down': [
-          'The Service of the injector has no endpoint to which the API server could connect.',
-          'Run kubectl -n linkerd get service,pods,endpointslices --show-labels -o wide. Are the Pods ready, and do their labels match the selector of the Service?',
-          'If the Pods are Pending, remove the nodeSelector, which matches no node. If they are ready, set the selector of the Service to linkerd.io/control-plane-component: proxy-injector.',
+          'The injector’s Service has no endpoints for the API server to connect to.',
+          'Run kubectl -n linkerd get service,pods,endpointslices --show-labels -o wide. Are the Pods ready, and do their labels match the Service’s selector?',
+          'If the Pods are Pending, remove the nodeSelector, which matches no node. If they are ready, set the Service’s selector to linkerd.io/control-plane-component: proxy-injector.',
         ],
         'still-refused': [
-          'The API server can connect to the injector, but does not trust the certificate of the injector.',
+          'The API server can connect to the injector, but does not trust its certificate.',
           'The certificate is in the Secret linkerd-proxy-injector-k8s-tls. caBundle in the webhook configuration says which certificate the API server trusts. lab linkerd-check compares the two.',
           'The injector has a self-signed certificate. Copy tls.crt from the Secret, still in base64, to /webhooks/0/clientConfig/caBundle.',
         ],
         'not-all-back': [
-          'The injector answers, but it has fewer Pods than before.',
+          'The injector responds, but it has fewer Pods than before.',
           'The injector needs three ready Pods on three nodes.',
           'kubectl -n linkerd get pods -o wide',
         ],
         'webhook-deleted': [
           'Pods start now, but without a proxy, because the API server no longer calls the injector.',
           'You deleted the webhook configuration. lab reset restores it, and everything else in the lab.',
-          'Run lab reset, and repair what keeps the API server from calling the injector.',
+          'Run lab reset, and fix whatever stops the API server from reaching the injector.',
         ],
         'policy-ignored': [
           'Pods start now, but the injector does not add a proxy to them.',
-          'The failure policy Ignore only hides the outage. The injector still does not answer.',
-          'Set failurePolicy back to Fail, and repair what keeps the API server from calling the injector.',
+          'The Ignore policy only hides the outage. Calls to the injector are still failing.',
+          'Set failurePolicy back to Fail, and fix whatever stops the API server from reaching the injector.',
         ],
         'namespace-exempt': [
-          'The API server no longer calls the injector for Pods in the namespace shop, so they get no proxy.',
-          'Look at the labels of the namespace, and at the selectors of the webhook.',
+          'The API server no longer calls the injector for Pods in the shop namespace, so they get no proxy.',
+          'Check the namespace’s labels and the webhook’s selectors.',
           'kubectl label namespace shop config.linkerd.io/admission-webhooks-',
         ],
-        '*': [
-          'Find out where the call from the API server to the injector stops, and repair that.',
-        ],
+        '*': ['Find out where the call from the API server to the injector fails, and fix that.'],
       },
     },
     {
@@ -121,18 +119,18 @@ export const lab = defineLab({
       kind: 'do',
       hints: {
         'no-pods': [
-          'Which controller creates the Pods, and when does it try again?',
-          'After many failures, a ReplicaSet waits for up to 16 minutes before it tries again.',
+          'Which controller creates the Pods, and when does it retry?',
+          'After repeated failures, a ReplicaSet backs off for up to 16 minutes.',
           'A new ReplicaSet does not wait: kubectl -n shop rollout restart deployment/web',
         ],
         'not-ready-yet': ['The Pods are starting. Watch them: kubectl -n shop get pods'],
         'pod-without-proxy': [
-          'A Pod gets its proxy when it is created, and never later.',
-          'This Pod was created while the API server did not call the injector. No error shows that.',
+          'A proxy can only be injected when a Pod is created.',
+          'This Pod was created while the API server was skipping the injector, which produces no error.',
           'When the injector is back, run kubectl -n shop delete pod NAME',
         ],
         'proxy-by-hand': [
-          'The Pod template of web contains the proxy. Which component should add it to the Pods?',
+          'The web Pod template contains the proxy. Which component should add it to the Pods?',
           'Remove the proxy from the template, and let the injector add it.',
           'kubectl -n shop edit deployment web',
         ],

@@ -9,13 +9,13 @@ export const SHOP_ANSWERS = {
 const K = 'kubectl -n knative-serving'
 const ASK = 'curl http://cp-1/report'
 const POWER_OFF = `Find the autoscaler’s worker with ${K} get pods -o wide, and run lab power-off NODE.`
-const FIND_LEADER = `The holder’s name begins with the name of the leading Pod: ${K} get lease autoscaler-bucket-00-of-01`
-const ONCE_MORE = `Run lab power-on NODE, and wait until both autoscalers are Ready. Power off the worker of the leader, and run ${ASK}`
+const FIND_LEADER = `The holder starts with the name of the leader’s Pod: ${K} get lease autoscaler-bucket-00-of-01`
+const ONCE_MORE = `Run lab power-on NODE, and wait until both autoscalers are Ready. Power off the leader’s worker, and run ${ASK}`
 
 export const tasks: readonly TaskSpec[] = [
   {
     id: 'report-refused',
-    title: 'Lose the autoscaler, wait until the activator is not Ready, and ask for report',
+    title: 'Lose the autoscaler, wait until the activator is not Ready, and request report',
     points: 2,
     kind: 'do',
     hints: {
@@ -30,14 +30,14 @@ export const tasks: readonly TaskSpec[] = [
   },
   {
     id: 'shop-meanwhile',
-    title: 'While no activator is Ready, where do the requests for the shop go?',
+    title: 'Where do shop requests go while no activator is Ready?',
     points: 1,
     kind: 'question',
     choices: Object.values(SHOP_ANSWERS),
     sameInEveryRun: true,
     hints: {
       'not-seen-yet': [
-        'You answered before the activator had become unready.',
+        'You answered before the activator became unready.',
         `${POWER_OFF} Answer again when the activator is not Ready.`,
       ],
       '*': [
@@ -48,7 +48,7 @@ export const tasks: readonly TaskSpec[] = [
   },
   {
     id: 'standby',
-    title: 'Lose the worker of the leading autoscaler, and still get an answer from report',
+    title: "Lose the autoscaler leader's worker and still get a response from report",
     points: 3,
     kind: 'do',
     hints: {
@@ -57,16 +57,20 @@ export const tasks: readonly TaskSpec[] = [
         'The autoscaler has no HorizontalPodAutoscaler, so you can scale its Deployment. Do that while both workers are Ready.',
         `${K} scale deployment autoscaler --replicas=2. ${ONCE_MORE}`,
       ],
-      'not-the-leader': ['That worker did not run the leading autoscaler.', FIND_LEADER, ONCE_MORE],
+      'not-the-leader': [
+        'That worker was not running the autoscaler leader.',
+        FIND_LEADER,
+        ONCE_MORE,
+      ],
       'came-back': ['The worker was back before the standby had served a request.', ONCE_MORE],
       'not-served-yet': [
-        'The standby has to start a Pod of report for your request.',
-        `Wait until report has no running Pod, then run ${ASK}, and wait for the answer.`,
+        'The standby has to start a report Pod for your request.',
+        `Wait until report has no running Pod, then run ${ASK}, and wait for the response.`,
       ],
       '*': [
         `Run two autoscalers: ${K} scale deployment autoscaler --replicas=2`,
         FIND_LEADER,
-        `Run lab power-off NODE for the worker of that Pod, then ${ASK}`,
+        `Run lab power-off NODE for that Pod’s worker, then ${ASK}`,
       ],
     },
   },

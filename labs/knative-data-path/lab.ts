@@ -21,8 +21,8 @@ const BUDGET = (name: string) =>
 const DRAIN_ANOTHER =
   'drain a worker that now runs an activator (see kubectl -n knative-serving get pods -o wide): kubectl drain NODE --ignore-daemonsets --delete-emptydir-data'
 const NO_AUTOSCALER = [
-  'The activator has no autoscaler any more, so nothing makes sure that there are enough Pods: kubectl -n knative-serving get hpa',
-  'You need an autoscaler that keeps at least three activators.',
+  'The activator’s HPA is gone, so nothing enforces a minimum replica count: kubectl -n knative-serving get hpa',
+  'You need an HPA with a minimum of three.',
   'kubectl -n knative-serving autoscale deployment activator --min=3 --max=20',
 ]
 
@@ -39,54 +39,54 @@ export const lab = defineLab({
   tasks: [
     {
       id: 'three-activators',
-      title: 'Get three activators Ready, and make their HPA keep at least three',
+      title: 'Run three Ready activators, with an HPA minimum of three',
       points: 1,
       kind: 'do',
       hints: {
         'min-too-low': [
           'Which object decides how many activators there are? kubectl -n knative-serving get hpa',
-          'An autoscaler keeps a Deployment between minReplicas and maxReplicas.',
+          'An HPA keeps a Deployment between minReplicas and maxReplicas.',
           SET_MIN('activator', 3),
         ],
         'scaled-by-hand': [
-          'There are three activators now, but nothing keeps that number.',
-          'The autoscaler of the activator may still scale it down to one Pod, because its minReplicas is below 3.',
+          'There are three activators now, but nothing enforces that number.',
+          'The activator’s HPA can still scale it down to one Pod, because its minReplicas is below 3.',
           SET_MIN('activator', 3),
         ],
         'no-autoscaler': NO_AUTOSCALER,
         'not-ready-yet': [
           'Three activators have been requested. Watch them: kubectl -n knative-serving get pods -w',
-          'An activator becomes Ready when it has found Knative’s own autoscaler.',
-          'The activator is scaled by its HorizontalPodAutoscaler, which checks it every 15 s. Wait.',
+          'An activator becomes Ready once it has connected to Knative’s autoscaler.',
+          'The activator is scaled by its HorizontalPodAutoscaler, which runs every 15 s. Wait.',
         ],
         '*': [SET_MIN('activator', 3)],
       },
     },
     {
       id: 'scale-undone',
-      title: 'Scale the activator below the minimum of its HPA, and watch what happens',
+      title: 'Scale the activator below its HPA minimum and watch what happens',
       points: 1,
       kind: 'do',
       hints: {
         'no-autoscaler': NO_AUTOSCALER,
         'not-below': [
-          'The Deployment of the activator was never scaled below the minimum of its autoscaler.',
+          'The activator Deployment was never scaled below its HPA minimum.',
           'Do the previous task first. Then scale the Deployment to one.',
           'kubectl -n knative-serving scale deployment activator --replicas=1',
         ],
         'waiting-for-the-autoscaler': [
-          'The Deployment has fewer replicas than its autoscaler allows. The autoscaler checks that every 15 s.',
+          'The Deployment has fewer replicas than its HPA allows. The HPA runs every 15 s.',
           'Watch: kubectl -n knative-serving get hpa,deployment -w',
           'Wait.',
         ],
         'switched-off': [
-          'At zero replicas, an autoscaler does nothing any more: it considers itself switched off.',
-          'See the conditions of the autoscaler: kubectl -n knative-serving describe hpa activator',
+          'Scaling to zero disables the HPA.',
+          'Check the HPA’s conditions: kubectl -n knative-serving describe hpa activator',
           'kubectl -n knative-serving scale deployment activator --replicas=1',
         ],
         'undone-by-hand': [
-          'The Deployment was scaled up again, but the autoscaler does not report that it scaled the Deployment up.',
-          'Scale the Deployment to one once more, and wait for the autoscaler.',
+          'The Deployment was scaled back up, but there is no event to show that the HPA did it.',
+          'Scale the Deployment to one again and wait for the HPA.',
           'kubectl -n knative-serving scale deployment activator --replicas=1, then wait 15 s.',
         ],
         '*': [
@@ -96,42 +96,42 @@ export const lab = defineLab({
     },
     {
       id: 'drained',
-      title: 'Drain a worker that runs an activator, and keep two activators Ready all the time',
+      title: 'Drain a worker that runs an activator, keeping two activators Ready throughout',
       points: 2,
       kind: 'do',
       hints: {
         'nothing-drained': [
-          'On which workers are the activators? kubectl -n knative-serving get pods -o wide',
+          'Which workers run activators? kubectl -n knative-serving get pods -o wide',
           'kubectl drain NODE evicts the Pods on a node.',
           'kubectl drain NODE --ignore-daemonsets --delete-emptydir-data',
         ],
         'budget-blocks': [
-          'Read the messages of kubectl drain, and look at the budgets: kubectl -n knative-serving get pdb',
-          'The budget requires 80 % of the three activators. That is 2.4, which is rounded up to 3, so no activator may be evicted. Let the budget allow one disruption.',
+          'Read the output of kubectl drain, and check the budgets: kubectl -n knative-serving get pdb',
+          'The budget requires 80% of three activators. That is 2.4, rounded up to 3, so none can be evicted. Change the budget to allow one disruption.',
           BUDGET('activator'),
         ],
         'two-budgets': [
-          'Two budgets cover the activators. Which of them decides about an eviction?',
-          'Neither budget decides: the API server refuses to evict a Pod that two budgets cover, whatever they allow.',
-          `kubectl -n knative-serving get pdb shows both budgets. Delete the one that you created, and let the other one allow a disruption: ${BUDGET('activator')}`,
+          'Two budgets cover the activators. Which one applies to an eviction?',
+          'Neither. The API server never evicts a Pod that is covered by two budgets, whatever they allow.',
+          `kubectl -n knative-serving get pdb shows both budgets. Delete the one you created, and change the other to allow one disruption: ${BUDGET('activator')}`,
         ],
         'other-pods-left': [
-          'The activator has left the node, but other Pods of Knative are still there: kubectl -n knative-serving get pods -o wide',
-          'The webhook has a budget, too. It requires 80 % of the webhook Pods. With one Pod, that is rounded up to 1, so this Pod may not be evicted. Start a second webhook Pod, then let that budget allow one disruption.',
+          'The activator has left the node, but other Knative Pods are still there: kubectl -n knative-serving get pods -o wide',
+          'The webhook also has an 80% budget, which blocks the eviction of its only Pod. Start a second webhook Pod, then change that budget to allow one disruption.',
           `${SET_MIN('webhook', 2)}; ${BUDGET('webhook')}`,
         ],
         'deleted-not-evicted': [
-          'That activator was deleted, and a deletion does not check any budget.',
+          'That activator was deleted, and deletions bypass budgets.',
           'kubectl delete and --disable-eviction bypass the budget. A plain kubectl drain respects it.',
           `kubectl uncordon NODE; ${BUDGET('activator')}; then ${DRAIN_ANOTHER}`,
         ],
         'budget-gone': [
           'The budget is gone, so two drains could remove all activators at the same time.',
-          'Keep the budget, and let it allow one disruption: maxUnavailable 1.',
+          'Keep the budget, and set maxUnavailable: 1.',
           `kubectl -n knative-serving create poddisruptionbudget activator-pdb --selector=app=activator --max-unavailable=1; kubectl uncordon NODE; then ${DRAIN_ANOTHER}`,
         ],
         'too-few-ready': [
-          'For some of the time during the drain, fewer than two activators were Ready.',
+          'For part of the drain, fewer than two activators were Ready.',
           'Wait until three activators are Ready before you drain, and evict one activator at a time.',
           `Run kubectl uncordon NODE and ${SET_MIN('activator', 3)}, wait until three activators are Ready, then drain again.`,
         ],
@@ -148,17 +148,17 @@ export const lab = defineLab({
       hints: {
         'not-seen-yet': [
           'When you answered, the webhook still had an endpoint.',
-          'Scale its Deployment to zero. At zero replicas, the autoscaler does not scale it up again.',
+          'Scale its Deployment to zero. The HPA does not scale up from zero.',
           'kubectl -n knative-serving scale deployment webhook --replicas=0; kubectl -n knative-serving delete pod -l app=webhook --grace-period=5; kubectl apply -f hello.yaml',
         ],
         unanswered: [
-          'Scale the Deployment named webhook to zero, wait until its Pods are gone, then create the Service in hello.yaml.',
-          'The error message contains the name of the webhook in quotation marks.',
+          'Scale the webhook Deployment to zero, wait until its Pods are gone, then create the Service in hello.yaml.',
+          'The error message gives the webhook’s name in quotes.',
           'lab answer refused-by NAME',
         ],
         'wrong-answer': [
           'The right name comes after "failed calling webhook". It is not the name of the Kubernetes Service or of the webhook configuration.',
-          'The API server calls two webhooks for a Knative Service. The one that changes objects comes first.',
+          'The API server calls two webhooks for a Knative Service. The mutating one comes first.',
           'Run kubectl apply -f hello.yaml while no webhook is running. The error message contains the name.',
         ],
         '*': ['Run kubectl apply -f hello.yaml while no webhook is running.'],
@@ -166,34 +166,33 @@ export const lab = defineLab({
     },
     {
       id: 'webhook-stays',
-      title:
-        'Make the HPA of the webhook keep two Pods, and lose one while the API server can call the other',
+      title: "Set the webhook's HPA minimum to two, then lose one Pod with no downtime",
       points: 2,
       kind: 'do',
       hints: {
         'one-webhook': [
           'How many webhook Pods are there? See kubectl -n knative-serving get hpa,pods',
-          'Like the activator, the webhook has an autoscaler.',
+          'Like the activator, the webhook has an HPA.',
           SET_MIN('webhook', 2),
         ],
         'scaled-by-hand': [
-          'There are two webhook Pods now, but their autoscaler may still scale the webhook down to one Pod.',
-          'The minReplicas of the autoscaler decides how many Pods there are at least.',
+          'There are two webhook Pods now, but the HPA can still scale down to one.',
+          'The HPA’s minReplicas sets the lower limit.',
           SET_MIN('webhook', 2),
         ],
         'none-lost': [
-          'Two webhook Pods are Ready. Now lose one of them.',
+          'Two webhook Pods are Ready. Now take one down.',
           'Delete one of the Pods, or kill its process.',
           'Run kubectl -n knative-serving delete pod POD, with one of the two Pods.',
         ],
         'fell-empty': [
-          'For a moment no webhook Pod was Ready, so the API server refused every new Knative Service.',
-          'Wait until both webhook Pods are Ready before you lose one.',
+          'For a moment no webhook Pod was Ready, so the API server would have rejected any new Knative Service.',
+          'Wait until both webhook Pods are Ready before you take one down.',
           `Run ${SET_MIN('webhook', 2)}, wait until both Pods are Ready, then delete one.`,
         ],
         'fails-open': [
-          'The API server no longer calls a webhook, or ignores it when the call fails, so it accepts objects that were not checked.',
-          'Knative comes with failurePolicy Fail in all three webhook configurations.',
+          'The API server either skips a webhook or ignores failed calls, so it accepts unvalidated objects.',
+          'Knative ships with failurePolicy Fail in all three webhook configurations.',
           'lab reset restores the configurations.',
         ],
         '*': [`Run ${SET_MIN('webhook', 2)}, then delete one of the two Pods.`],

@@ -2,7 +2,7 @@ import { type SetupContext, defineLab } from '../../src/grading/index.ts'
 
 const LEASE = 'kubectl -n knative-serving get leases'
 const HOLDER =
-  'kubectl -n knative-serving get leases shows the holders. The part of a holder before the _ is the Pod.'
+  'kubectl -n knative-serving get leases shows the holders. The Pod name is the part before the _.'
 
 /**
  * A Knative Service with an image from `dev.local`, because Knative does not try to resolve the digests of such images.
@@ -32,13 +32,13 @@ export const lab = defineLab({
   tasks: [
     {
       id: 'two-controllers',
-      title: 'Get two controllers Ready, one of them as a standby',
+      title: 'Run two Ready controllers, one as a standby',
       points: 1,
       kind: 'do',
       hints: {
         'one-controller': [
-          'How many Pods does the Deployment named controller have in knative-serving?',
-          'kubectl scale sets the number of Pods of a Deployment.',
+          'How many replicas does the controller Deployment have in knative-serving?',
+          'kubectl scale sets a Deployment’s replica count.',
           'kubectl -n knative-serving scale deployment controller --replicas=2',
         ],
         '*': ['kubectl -n knative-serving scale deployment controller --replicas=2'],
@@ -46,34 +46,33 @@ export const lab = defineLab({
     },
     {
       id: 'clean-end',
-      title:
-        'End the leading controller with SIGTERM, and wait until all of its leases have new holders',
+      title: 'Stop the leader with SIGTERM and wait until all its Leases have new holders',
       points: 1,
       kind: 'do',
       hints: endHints('release', {
         'ended-by-kill': [
-          'A process that is killed cannot release its leases. Use a signal that the controller can handle.',
+          'A killed process cannot release its Leases. Use a signal that the controller can handle.',
           'Use SIGTERM, which the kubelet sends when a Pod is deleted.',
-          'Run kubectl -n knative-serving delete pod POD, with the Pod that leads.',
+          'Run kubectl -n knative-serving delete pod POD, with the name of the leader’s Pod.',
         ],
       }),
     },
     {
       id: 'crash-as-shipped',
-      title: 'Kill the leading controller with SIGKILL while it has leases of 60 s',
+      title: 'Kill the leader with SIGKILL while it holds 60 s Leases',
       points: 2,
       kind: 'do',
       hints: endHints('kill', {
         'other-timers': [
           "This task measures a crash with Knative's default timers.",
-          'Remove your own values from config-leader-election, and restart the controllers.',
+          'Remove your overrides from config-leader-election, and restart the controllers.',
           'lab reset also restores the default timers.',
         ],
       }),
     },
     {
       id: 'tuned',
-      title: 'Set the election timers of the controllers to 15, 10 and 2 seconds',
+      title: "Set the controllers' election timers to 15, 10 and 2 seconds",
       points: 2,
       kind: 'do',
       hints: {
@@ -83,24 +82,24 @@ export const lab = defineLab({
           'kubectl -n knative-serving patch configmap config-leader-election --type merge -p \'{"data":{"lease-duration":"15s","renew-deadline":"10s","retry-period":"2s"}}\'',
         ],
         'other-values': [
-          'Compare the values of the three keys with 15, 10 and 2 seconds.',
-          'Set lease-duration 15s, renew-deadline 10s and retry-period 2s. Each value needs its unit.',
+          'Check that the three keys are set to 15, 10 and 2 seconds.',
+          'Set lease-duration to 15s, renew-deadline to 10s and retry-period to 2s. Each value needs its unit.',
           'kubectl -n knative-serving get configmap config-leader-election -o yaml',
         ],
         'not-restarted': [
           'The ConfigMap contains the new values. When do the controllers read them?',
-          'A controller reads the ConfigMap only once, when it starts.',
+          'A controller only reads the ConfigMap at startup.',
           'kubectl -n knative-serving rollout restart deployment controller',
         ],
         'nobody-leads': [
-          'The controllers are running, but none of them holds the leases. Which timers do they use?',
+          'The controllers are running, but none of them holds the Leases. Which timers do they use?',
           'lease-duration must be longer than renew-deadline, and renew-deadline must be longer than 1.2 times retry-period.',
           'Set 15s, 10s and 2s, then run kubectl -n knative-serving rollout restart deployment controller',
         ],
         'not-all-held': [
-          'Controllers with the new timers have not taken over all leases yet.',
+          'Controllers with the new timers have not taken over all Leases yet.',
           `Watch them: ${LEASE} -w`,
-          'Wait until kubectl -n knative-serving rollout status deployment controller has finished, and some seconds more.',
+          'Wait until kubectl -n knative-serving rollout status deployment controller finishes, then a few more seconds.',
         ],
         '*': [
           'Set the three keys, then run kubectl -n knative-serving rollout restart deployment controller',
@@ -109,12 +108,12 @@ export const lab = defineLab({
     },
     {
       id: 'crash-tuned',
-      title: 'Kill the leading controller with SIGKILL again, now while it has leases of 15 s',
+      title: 'Kill the leader with SIGKILL again, this time with 15 s Leases',
       points: 1,
       kind: 'do',
       hints: endHints('kill', {
         'other-timers': [
-          'The controller that you killed did not have leases of 15 s.',
+          'The controller you killed did not hold 15 s Leases.',
           'Do the previous task first: set the timers, and restart the controllers.',
           'kubectl -n knative-serving get lease -o custom-columns=NAME:.metadata.name,SECONDS:.spec.leaseDurationSeconds',
         ],
@@ -122,28 +121,28 @@ export const lab = defineLab({
     },
     {
       id: 'work-resumes',
-      title: 'Create a Knative Service while no controller leads, and follow what happens to it',
+      title: 'Create a Knative Service while there is no leader, and watch it get reconciled',
       points: 2,
       kind: 'do',
       hints: {
         'no-service': [
           'kubectl get ksvc shows no Knative Service yet. The lab has a manifest for one, hello.yaml.',
-          'Kill the leading controller, and create the Service before another controller leads.',
+          'Kill the leader, and create the Service before another controller takes over.',
           'Run lab kill pod/knative-serving/POD && kubectl apply -f hello.yaml',
         ],
         'made-while-acting': [
-          'Your Service was reconciled immediately, because a controller held the lease for Services.',
-          `First kill the controller, then create the Service, within ten seconds. If two controllers share the leases, kill the one that holds the lease with reconciler.service.reconciler in its name: ${LEASE}`,
-          'Run kubectl delete ksvc hello; lab kill pod/knative-serving/POD && kubectl apply -f hello.yaml, with the POD that the verdict names.',
+          'Your Service was reconciled immediately, because a controller held the Service reconciler’s Lease.',
+          `Kill the controller first, then create the Service within ten seconds. If two controllers share the Leases, kill the one that holds the Lease with reconciler.service.reconciler in its name: ${LEASE}`,
+          'Run kubectl delete ksvc hello; lab kill pod/knative-serving/POD && kubectl apply -f hello.yaml, with the Pod named in the verdict.',
         ],
         'waiting-for-takeover': [
           'The Service is stored, but no controller has reconciled it yet. Watch: kubectl get ksvc,configuration,revision -w',
-          'The lease of the reconciler for Services must expire first, then those for Configurations and Routes.',
-          'Wait. With leases of 15 s, this takes up to 24 s.',
+          'The Leases of the Service, Configuration and Route reconcilers have to expire first.',
+          'Wait. With 15 s Leases, this takes up to 24 s.',
         ],
         'not-reconciled': [
-          'A controller leads again, but parts of the Service are missing: kubectl get ksvc,configuration,revision,route',
-          'Does each of the nine leases have a holder that renews it?',
+          'There is a new leader, but some of the Service’s objects are missing: kubectl get ksvc,configuration,revision,route',
+          'Does each of the nine Leases have a holder that renews it?',
           LEASE,
         ],
         '*': ['Run lab kill pod/knative-serving/POD && kubectl apply -f hello.yaml'],
@@ -151,25 +150,24 @@ export const lab = defineLab({
     },
     {
       id: 'saved-seconds',
-      title:
-        'By how many seconds is the failover after a crash faster with 15, 10 and 2 s than with the default timers?',
+      title: 'How many seconds of crash failover do the shorter timers save?',
       points: 1,
       kind: 'question',
       hints: {
         unanswered: [
-          'Measure both failovers first. The verdicts of the two crashes show the seconds.',
-          'Take the seconds until the last lease had a new holder. Subtract those with 15, 10 and 2 s from those with the default timers.',
+          'Measure both failovers first. The two crash verdicts show the times.',
+          'From each verdict, take the time until the last Lease had a new holder. Subtract the tuned time from the default time.',
           'lab answer saved-seconds NUMBER, for example 51.5',
         ],
         'not-measured-yet': [
-          'One of the two crashes has not been followed by a complete takeover yet.',
-          'Do the two tasks with SIGKILL first.',
-          'When both have passed, subtract the seconds in their verdicts.',
+          'One of the two failovers has not completed yet.',
+          'Do the two SIGKILL tasks first.',
+          'When both have passed, subtract the times in their verdicts.',
         ],
         'not-the-difference': [
-          'Compare your answer with the verdicts of the two crashes.',
-          'Count the time until the last lease has a new holder, not only the first one.',
-          'Subtract the seconds with 15, 10 and 2 s from the seconds with the default timers.',
+          'Compare your answer with the two crash verdicts.',
+          'Use the time until the last Lease had a new holder.',
+          'Subtract the failover time with the tuned timers from the time with the defaults.',
         ],
         '*': ['Answer with a number of seconds, such as 51.5.'],
       },
@@ -183,24 +181,24 @@ function endHints(
 ): Record<string, string[]> {
   const solution =
     how === 'kill'
-      ? 'Run lab kill pod/knative-serving/POD, with the Pod that leads.'
-      : 'Run kubectl -n knative-serving delete pod POD, with the Pod that leads.'
+      ? 'Run lab kill pod/knative-serving/POD, with the name of the leader’s Pod.'
+      : 'Run kubectl -n knative-serving delete pod POD, with the name of the leader’s Pod.'
   return {
-    'leader-not-ended': ['Which of the two controllers leads? Find out first.', HOLDER, solution],
-    'standby-ended': ['The controller that you stopped was a standby.', HOLDER, solution],
+    'leader-not-ended': ['First find out which controller is the leader.', HOLDER, solution],
+    'standby-ended': ['The controller you stopped was a standby.', HOLDER, solution],
     'ended-by-term': [
-      'The controller was stopped with SIGTERM, so it could release its leases. This task is about a crash.',
+      'The controller was stopped with SIGTERM, so it could release its Leases. This task is about a crash.',
       'A process cannot catch SIGKILL. lab kill sends this signal.',
       solution,
     ],
     'ended-otherwise': [
-      'The controller ended without releasing its leases, but not because you sent SIGKILL.',
-      'If you delete a Pod with --force, its kubelet kills the process. That does not count in this task.',
+      'The controller exited without releasing its Leases, but not because you sent SIGKILL.',
+      'If you delete a Pod with --force, its kubelet kills the process. That does not count for this task.',
       solution,
     ],
     'machine-lost': [
-      'When a machine loses power, all its processes end. This task is about a single process.',
-      'Run lab power-on NODE, wait until the machine is back, then send the signal to one process.',
+      'A power loss stops every process on the node. This task is about a single process.',
+      'Run lab power-on NODE, wait until the node is back, then send the signal to one process.',
       solution,
     ],
     'no-standby': [
@@ -209,8 +207,8 @@ function endHints(
       'Run kubectl -n knative-serving scale deployment controller --replicas=2, wait until both are Ready, then stop the leader again.',
     ],
     'no-takeover-yet': [
-      'No standby learns directly that the leader has ended. The standbys watch the leases, and wait.',
-      'Each of the nine leases is taken over separately. With the default timers this takes 50 to 104 s after a crash, and up to 22 s after a clean end.',
+      'Nothing tells a standby that the leader has exited. It can only poll the Leases and wait.',
+      'Each of the nine Leases is taken over separately. With the default timers this takes 50 to 104 s after a crash, and up to 22 s after a clean shutdown.',
       `Wait, and watch: ${LEASE} -w`,
     ],
     ...own,

@@ -23,12 +23,12 @@ export const lab = defineLab({
       kind: 'question',
       hints: {
         unanswered: [
-          'That Pod holds a Lease in knative-serving, and the Lease contains its name.',
-          `Run ${LEASES}. The name of each Lease shows for which kind of object it is.`,
+          'That Pod is the holder of a Lease in knative-serving.',
+          `Run ${LEASES}. Each Lease name includes the kind of object it covers.`,
           'Run lab answer revision-holder POD, with the part of the holder before the _.',
         ],
         'not-the-holder': [
-          'Did you look at the lease for Revisions, and at its current holder?',
+          'Did you check the current holder of the Revision Lease?',
           'The holder is POD_UUID, so the part before the _ is the Pod.',
           'lab answer revision-holder "$(kubectl -n knative-serving get lease controller.knative.dev.serving.pkg.reconciler.revision.reconciler.00-of-01 -o jsonpath={.spec.holderIdentity})"',
         ],
@@ -37,19 +37,19 @@ export const lab = defineLab({
     },
     {
       id: 'held-by-one',
-      title: 'How many leases does the Pod that reconciles Revisions hold?',
+      title: 'How many Leases does the Pod that reconciles Revisions hold?',
       points: 1,
       kind: 'question',
       hints: {
         unanswered: [
-          'The Pod holds more than one lease, but not all leases in the namespace.',
+          'The Pod holds more than one Lease, but not all Leases in the namespace.',
           `${LEASES} | grep controller-`,
-          'Count the lines whose holder begins with the name of the Pod.',
+          'Count the lines where the holder starts with the Pod’s name.',
         ],
         'wrong-number': [
-          'The webhook and the autoscalers have leader elections, too, but the Pod does not hold their leases.',
+          'The webhook and the autoscalers hold their own Leases. Do not count those.',
           `${LEASES} | grep -c controller-`,
-          'The Pod holds one lease for each reconciler in the controller.',
+          'The Pod holds one Lease for each reconciler in the controller.',
         ],
         'not-a-number': ['Answer with a whole number.'],
         '*': [`${LEASES} | grep -c controller-`],
@@ -57,32 +57,32 @@ export const lab = defineLab({
     },
     {
       id: 'autoscaler-address',
-      title: 'To which address would a standby autoscaler forward the metrics that it receives?',
+      title: 'Which address would a standby autoscaler forward metrics to?',
       points: 1,
       kind: 'question',
       hints: {
         unanswered: [
-          'A standby forwards the metrics to the autoscaler that holds the lease. How does the standby know the address?',
+          'A standby forwards the metrics to the autoscaler that holds the Lease. How does it find the address?',
           'Look at the holder of autoscaler-bucket-00-of-01.',
           'Run lab answer autoscaler-address ADDRESS, with the part of that holder after the _.',
         ],
         'not-the-address': [
-          "The holder of the autoscaler's lease contains more than a name.",
+          "The holder of the autoscaler's Lease contains more than a name.",
           'kubectl -n knative-serving get lease autoscaler-bucket-00-of-01 -o yaml',
-          'The address is the part of holderIdentity after the _. It is the address of a Pod.',
+          'The address is the part of holderIdentity after the _. It is a Pod IP.',
         ],
         '*': ['kubectl -n knative-serving get lease autoscaler-bucket-00-of-01'],
       },
     },
     {
       id: 'old-patch',
-      title: 'Leave the controller out of enabledComponents, restart it, and count its leases',
+      title: 'Leave the controller out of enabledComponents, restart it, and count its Leases',
       points: 1,
       kind: 'do',
       hints: {
         'no-patch': [
-          'The ConfigMap config-leader-election has no key enabledComponents yet.',
-          'Add the key with a list that does not contain the controller, as you would do to switch off its election.',
+          'The config-leader-election ConfigMap has no enabledComponents key yet.',
+          'Add the key and leave the controller out of the list, as if to disable its election.',
           PATCH,
         ],
         'names-the-controller': [
@@ -92,11 +92,11 @@ export const lab = defineLab({
         ],
         'not-restarted': [
           'The running controller started before your patch.',
-          'A controller reads the ConfigMap only once, when it starts.',
+          'A controller only reads the ConfigMap at startup.',
           'kubectl -n knative-serving rollout restart deployment controller',
         ],
         'not-held-yet': [
-          'The new controller has started. It gets its leases within seconds after a restart, and within a minute or two after a kill.',
+          'The new controller has started. It acquires the Leases within seconds of a restart, or a minute or two after a kill.',
           `Watch: ${LEASES} -w`,
           'kubectl -n knative-serving rollout status deployment controller',
         ],
@@ -105,23 +105,23 @@ export const lab = defineLab({
     },
     {
       id: 'no-lease-moves',
-      title: 'Scale the controller to two Pods, and watch the leases for 30 seconds',
+      title: 'Scale the controller to two Pods and watch the Leases for 30 seconds',
       points: 2,
       kind: 'do',
       hints: {
         'one-controller': [
-          'How many Pods does the Deployment named controller have?',
-          'kubectl scale sets the number of Pods of a Deployment.',
+          'How many replicas does the controller Deployment have?',
+          'kubectl scale sets a Deployment’s replica count.',
           'kubectl -n knative-serving scale deployment controller --replicas=2',
         ],
         'lease-moved': [
-          'A lease changed hands while two controllers were Ready, because a Pod was stopped or restarted.',
+          'A Lease changed hands while two controllers were Ready, because a Pod was stopped or restarted.',
           'Let both controllers run, and change nothing for 30 s.',
           'kubectl -n knative-serving scale deployment controller --replicas=2, then wait.',
         ],
         'not-long-enough': [
-          'Both controllers are Ready, and no lease has moved so far.',
-          'A standby looks at the leases only every 10 to 22 s, so this takes 30 s.',
+          'Both controllers are Ready, and no Lease has moved so far.',
+          'A standby only polls the Leases every 10 to 22 s, so this takes 30 s.',
           'Wait.',
         ],
         '*': [

@@ -10,19 +10,19 @@ const DRAIN = 'kubectl drain NODE --ignore-daemonsets'
 export const tasks: readonly TaskSpec[] = [
   {
     id: 'from-zero',
-    title: 'Get an answer from report while it has no Pod, and let it scale to zero again',
+    title: 'Get a response from report while it has no Pod, then let it scale back to zero',
     points: 1,
     kind: 'do',
     hints: {
       'still-running': [
-        'A Pod of report still runs. Every request keeps it for a little longer.',
-        'Stop asking for report, and watch: kubectl get pods -w',
+        'A report Pod is still running. Each request keeps it alive a little longer.',
+        'Stop sending requests to report, and watch: kubectl get pods -w',
         'If you have changed Knative’s settings, lab reset restores them.',
       ],
       'not-from-zero': [
-        'The request ended before a new Pod could answer it, or a Pod was already running.',
-        'A Pod of report takes more than 10 s to start, so the client must wait that long.',
-        `Wait until kubectl get pods shows no running Pod of report, then run ${ASK}`,
+        'The request ended before a new Pod could serve it, or a Pod was already running.',
+        'A report Pod takes more than 10 s to start, so the client must wait that long.',
+        `Wait until kubectl get pods shows no running report Pod, then run ${ASK}`,
       ],
       '*': [`Run ${ASK}, and then send no request for 20 s.`],
     },
@@ -34,7 +34,7 @@ export const tasks: readonly TaskSpec[] = [
     kind: 'do',
     hints: {
       'request-survived': [
-        'The request outlived the activator that you stopped.',
+        'The request outlived the activator you stopped.',
         'After SIGTERM, an activator finishes its requests. If there are several activators, another one may have held the request.',
         ASK_AND_KILL,
       ],
@@ -47,14 +47,13 @@ export const tasks: readonly TaskSpec[] = [
   },
   {
     id: 'drained',
-    title:
-      'Drain a worker with an activator, so that an activator stays Ready and no request for the shop fails',
+    title: "Drain an activator's worker without a failed request to the shop",
     points: 3,
     kind: 'do',
     hints: {
       'still-there': [
-        `A Pod has not left the worker. Read the messages of kubectl drain, and look at the budget: ${K} get pdb`,
-        'The budget requires 80 % of the activators, rounded up. Run two activators, and let the budget allow one disruption.',
+        `A Pod has not left the worker. Read the output of kubectl drain, and check the budget: ${K} get pdb`,
+        'The budget requires 80% of the activators, rounded up. Run two activators, and change the budget to allow one disruption.',
         `${TWO_ACTIVATORS}; ${BUDGET}`,
       ],
       'no-activator': [
@@ -63,13 +62,13 @@ export const tasks: readonly TaskSpec[] = [
         `kubectl uncordon NODE; ${TWO_ACTIVATORS}; then drain again.`,
       ],
       'requests-failed': [
-        'Customers of the shop got errors, or waited for more than 15 s. The timeline shows when.',
-        'The shop’s Pod needs another worker that is not cordoned, and an activator needs its whole grace period.',
+        'Shop requests failed or took longer than 15 s. The timeline shows when.',
+        'The shop’s Pod needs another worker that is not cordoned, and an activator needs its full grace period.',
         `Run kubectl uncordon w-1 w-2, wait until each worker has a Ready activator, then run ${DRAIN}`,
       ],
       draining: ['An activator keeps serving for 45 s after SIGTERM. Wait.'],
       '*': [
-        `On which worker is the activator? ${K} get pods -o wide`,
+        `Which worker runs the activator? ${K} get pods -o wide`,
         `${TWO_ACTIVATORS}; ${BUDGET}`,
         `When both activators are Ready: ${DRAIN}`,
       ],

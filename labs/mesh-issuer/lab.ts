@@ -13,16 +13,16 @@ const RESTART =
 /** Hints for both tasks that need a new issuer. */
 const ISSUER_HINTS = {
   'not-renewed': [
-    'Every Pod of identity reads the same Secret, so neither more replicas nor a restart changes the date.',
+    'Every identity Pod reads the same Secret, so neither more replicas nor a restart changes the date.',
     SIGN,
   ],
   'other-anchor': [
-    'Each proxy trusts the anchor with which it started. A new anchor is a different anchor, even with the same name.',
-    'kubectl -n linkerd get events --field-selector reason=IssuerUpdateSkipped shows that identity has refused the issuer.',
+    'Each proxy trusts the anchor it started with. A new anchor is a different anchor, even with the same name.',
+    'kubectl -n linkerd get events --field-selector reason=IssuerUpdateSkipped shows that identity rejected the issuer.',
     'Sign the issuer with ~/ca.crt and ~/ca.key. If you have overwritten them, cp-1 has copies in /var/lib/trust-anchor.',
   ],
   'unusable-issuer': [
-    'kubectl -n linkerd get events --field-selector reason=IssuerUpdateSkipped shows why identity has refused the issuer.',
+    'kubectl -n linkerd get events --field-selector reason=IssuerUpdateSkipped shows why identity rejected the issuer.',
     'The certificate needs the extension basicConstraints=CA:TRUE. With openssl req, -addext adds it.',
     SIGN,
   ],
@@ -32,8 +32,8 @@ const ISSUER_HINTS = {
   ],
   'pod-without-proxy': [
     'Without a proxy, a Pod needs no certificate, but its traffic is not encrypted either.',
-    'A Pod gets its proxy when it is created, if its namespace asks for one and the injector answers.',
-    'Run kubectl annotate namespace shop --overwrite linkerd.io/inject=enabled. When all Pods of Linkerd are ready, run kubectl -n shop rollout restart deployment.',
+    'A Pod gets its proxy when it is created, if injection is enabled for its namespace and the injector responds.',
+    'Run kubectl annotate namespace shop --overwrite linkerd.io/inject=enabled. When all Linkerd Pods are ready, run kubectl -n shop rollout restart deployment.',
   ],
   'not-running': [
     'kubectl get pods -A shows which Pods are not ready. Each Deployment in linkerd and shop needs a ready Pod.',
@@ -62,19 +62,19 @@ export const lab = defineLab({
       hints: {
         ...ISSUER_HINTS,
         'proxies-waiting': [
-          'In this lab, each proxy asks for a new certificate every 15 s.',
+          'In this lab, each proxy renews its certificate every 15 s.',
           'If a proxy takes longer, its log says why: kubectl -n NAMESPACE logs POD -c linkerd-proxy',
         ],
         'requests-failed': [
           'web and stock have one Pod each. If you delete one of them, requests fail until the next one is ready.',
-          'A renewal in time needs no restart. Install another issuer, and change nothing else.',
+          'An on-time renewal needs no restarts. Install another issuer, and change nothing else.',
         ],
         '*': [SIGN],
       },
     },
     {
       id: 'outage',
-      title: 'Let the issuer expire, and then delete the Pod of stock',
+      title: 'Let the issuer expire, then delete the stock Pod',
       points: 1,
       kind: 'do',
       hints: {
@@ -88,15 +88,15 @@ export const lab = defineLab({
     },
     {
       id: 'recovered',
-      title: 'Repair the mesh: the shop answers, and every proxy has a valid certificate',
+      title: 'Recover the mesh so the shop responds and every proxy has a valid certificate',
       points: 3,
       kind: 'do',
       hints: {
         ...ISSUER_HINTS,
         'not-expired': ['This task begins when the certificates have expired. Run lab start.'],
         'proxies-expired': [
-          'A proxy shows its present certificate when it asks identity for the next one.',
-          'A proxy that has just started has no certificate, and proves who it is only with the token of its Pod.',
+          'A proxy presents its current certificate when it requests a new one from identity.',
+          'A proxy that has just started has no certificate, and authenticates with just its Pod’s token.',
           RESTART,
         ],
         '*': [SIGN, RESTART],

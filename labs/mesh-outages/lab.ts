@@ -10,7 +10,7 @@ const HOLDER =
   "kubectl -n linkerd get lease policy-controller-write -o jsonpath='{.spec.holderIdentity}'"
 const BACK_IN_THE_MESH = [
   'A Pod without a proxy does not use the mesh. Which Pods show 1/1 in kubectl -n shop get pods?',
-  'The namespace shop needs the annotation linkerd.io/inject=enabled, and no Pod template may turn it off.',
+  'The shop namespace needs the annotation linkerd.io/inject=enabled, and the Pod templates must not override it.',
   'Run kubectl annotate namespace shop linkerd.io/inject=enabled --overwrite, then kubectl -n shop rollout restart deployment',
 ]
 
@@ -33,7 +33,7 @@ export const lab = defineLab({
   tasks: [
     {
       id: 'identity-down',
-      title: 'Make a new Pod wait 10 seconds for identity, while the shop keeps answering',
+      title: 'Make a new Pod wait 10 seconds for identity while the shop keeps serving',
       points: 1,
       kind: 'do',
       hints: {
@@ -42,13 +42,13 @@ export const lab = defineLab({
           'kubectl -n linkerd scale deployment linkerd-identity --replicas=0',
         ],
         'no-new-pod': [
-          'Only a proxy that starts needs identity at once. Create a Pod in the namespace shop while identity is down.',
+          'Only a new proxy needs identity immediately. Create a Pod in the shop namespace while identity is down.',
           REPLACE_STOCK,
         ],
         'shop-failed': [
           'A new Pod cannot start without identity. What happens to the shop if you remove an old Pod first?',
           'A rolling update keeps the old Pod until the new one is ready. Deleting the Pod does not.',
-          `Start identity, and wait until the shop answers. Then stop identity again, and run ${REPLACE_STOCK}`,
+          `Start identity, and wait until the shop responds. Then stop identity again, and run ${REPLACE_STOCK}`,
         ],
         'still-waits': [
           'The new Pod needs identity to get its certificate.',
@@ -61,7 +61,7 @@ export const lab = defineLab({
     },
     {
       id: 'destination-down',
-      title: 'Stop destination, and make requests fail by replacing the Pod of stock',
+      title: 'Stop destination, then make requests fail by replacing the stock Pod',
       points: 1,
       kind: 'do',
       hints: {
@@ -70,24 +70,24 @@ export const lab = defineLab({
           'kubectl -n linkerd scale deployment linkerd-destination --replicas=0',
         ],
         'not-replaced': [
-          'The proxy of web still knows the address of stock. What makes that address wrong?',
+          'The web proxy still knows the address of stock. What would make that address stale?',
           REPLACE_STOCK,
         ],
         '*': [
-          `Scale linkerd-destination to 0, wait until its Pod is gone, and run ${REPLACE_STOCK}. Wait until the old Pod of stock has ended.`,
+          `Scale linkerd-destination to 0, wait until its Pod is gone, and run ${REPLACE_STOCK}. Wait until the old stock Pod has exited.`,
         ],
       },
     },
     {
       id: 'recovered',
-      title: 'Make the shop answer again, through the mesh',
+      title: 'Restore the shop without bypassing the mesh',
       points: 1,
       kind: 'do',
       hints: {
-        'no-outage': ['Do the task before this one first: stop destination, and replace stock.'],
+        'no-outage': ['Do the previous task first: stop destination, and replace stock.'],
         'not-meshed': BACK_IN_THE_MESH,
         '*': [
-          'The proxy of web needs the new address of stock. Which component sends it?',
+          'The web proxy needs the new address of stock. Which component sends it?',
           'Run kubectl -n linkerd scale deployment linkerd-destination --replicas=1, and wait. This can take a minute.',
         ],
       },
@@ -106,20 +106,20 @@ export const lab = defineLab({
     },
     {
       id: 'lease-holder',
-      title: 'Which Pod holds the Lease policy-controller-write?',
+      title: 'Which Pod holds the policy-controller-write Lease?',
       points: 1,
       kind: 'question',
-      answerHelp: 'The whole name of the Pod.',
-      hints: { '*': ['The Lease is in the namespace linkerd.', HOLDER] },
+      answerHelp: 'The full Pod name.',
+      hints: { '*': ['The Lease is in the linkerd namespace.', HOLDER] },
     },
     {
       id: 'holder-lost',
-      title: 'Power off the worker of the holder, and see the Lease move without a failed request',
+      title: "Power off the holder's worker and watch the Lease move without a failed request",
       points: 1,
       kind: 'do',
       hints: {
         'no-standby': [
-          'Only a Pod of destination that is running can take the Lease.',
+          'Only a running destination Pod can take the Lease.',
           `Power the worker on, run ${TWO_OF_EACH}, and wait until all Pods are ready. Then try again.`,
         ],
         'no-takeover': [
@@ -133,7 +133,7 @@ export const lab = defineLab({
     },
     {
       id: 'rollout-survives',
-      title: 'While that worker is off, replace the Pod of stock without a failed request',
+      title: 'With that worker still off, replace the stock Pod without a failed request',
       points: 2,
       kind: 'do',
       hints: {
@@ -143,8 +143,8 @@ export const lab = defineLab({
         ],
         'not-meshed': BACK_IN_THE_MESH,
         'shop-failed': [
-          'Did the old Pod end before the new one was ready, or before the proxy of web had found the other destination?',
-          `Wait until the lost worker is NotReady and the shop answers. Then run ${REPLACE_STOCK}`,
+          'Did the old Pod exit before the new one was ready, or before the web proxy had found the other destination?',
+          `Wait until the lost worker is NotReady and the shop responds. Then run ${REPLACE_STOCK}`,
         ],
         '*': [`Leave the worker off, and run ${REPLACE_STOCK}`],
       },
