@@ -44,7 +44,7 @@ function writesContinued(context: GraderContext): Verdict {
   const outage = writeOutage(context, { from: history.readyMs ?? 0, to: Math.min(doneMs, now()) })
   const longest = seconds(outage.longestMs)
   if (outage.longestMs > FAILOVER_MS) {
-    const message = `No write succeeded for ${longest} s. Reset the lab, and keep two control plane nodes running at all times.`
+    const message = `No write succeeded for ${longest} s. Reset the lab and keep two control plane nodes running at all times.`
     return fail('writes-stopped', message)
   }
   if (doneMs === NEVER || outage.knownUntil < doneMs)

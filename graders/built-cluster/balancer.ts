@@ -17,18 +17,18 @@ const SETTLED_MS = 3_000
 export async function balancerForwards(context: GraderContext): Promise<Verdict> {
   const { history } = context
   if (!isRunning(history, BALANCER, 'haproxy'))
-    return fail('not-running', 'HAProxy is not running on lb-1. Configure it, and start it.')
+    return fail('not-running', 'HAProxy is not running on lb-1. Configure and start it.')
   const latest = new Map(history.rotation(BALANCER).map((change) => [change.server, change]))
   const servers = [...latest.values()].filter(({ removed }) => !removed)
   const evidence = servers.flatMap((each) => each.evidence)
   const missing = CONTROL_PLANES.filter((node) => !servers.some(({ server }) => server === node))
   if (missing.length > 0) {
-    const message = `HAProxy has no server for ${listed(missing)} in the backend that it uses. List all three machines there, and reload it.`
+    const message = `The HAProxy backend has no server line for ${listed(missing)}. Add all three nodes and reload HAProxy.`
     return fail('servers-missing', message, evidence)
   }
   const unchecked = servers.filter(({ check }) => check === 'none').map(({ server }) => server)
   if (unchecked.length > 0) {
-    const message = `HAProxy does not check the health of ${listed(unchecked)}, so it would send clients to a machine that is off. Add health checks.`
+    const message = `HAProxy has no health check for ${listed(unchecked)}, so it would send clients to a dead node. Add health checks.`
     return fail('no-health-checks', message, evidence)
   }
   const reached = await hasReached(context, 'workstation', ENDPOINT)
@@ -41,7 +41,7 @@ export async function balancerForwards(context: GraderContext): Promise<Verdict>
   return context.now() - reachedAt(context, 'workstation', ENDPOINT) < SETTLED_MS
     ? fail(
         'settling',
-        'HAProxy listens at lb:6443. Wait a moment: the lab is looking where a connection goes.',
+        'HAProxy is listening on lb:6443. Wait while the lab checks which backend it uses.',
       )
-    : pass('HAProxy listens at lb:6443, and checks all three machines.', evidence)
+    : pass('HAProxy is listening on lb:6443 and health-checks all three nodes.', evidence)
 }

@@ -33,18 +33,21 @@ export function dnsIsSpread(context: GraderContext): Verdict | Promise<Verdict> 
     const nodes = [...new Set(servers.map(({ node }) => node ?? ''))].sort()
     const evidence = servers.flatMap((each) => each.evidence.slice(-1))
     if (nodes.length === 0)
-      return fail('dns-down', 'No Pod of CoreDNS is ready. Wait a moment, or read their logs.')
+      return fail('dns-down', 'No CoreDNS Pod is ready. Wait a moment, or read the CoreDNS logs.')
     if (nodes.length === 1)
       return fail(
         'one-node',
-        `CoreDNS is ready only on ${listed(nodes)}, so names would stop working with that machine. Let its Pods be scheduled again.`,
+        `CoreDNS is ready only on ${listed(nodes)}, so losing that node would take down DNS. Restart the coredns Deployment to spread its Pods.`,
         evidence,
       )
     if (readinessOf(history, 'w-1') !== 'True')
-      return fail('no-worker', 'There is no worker from which DNS could be tried. Join w-1 first.')
+      return fail('no-worker', 'There is no worker to test DNS from. Join w-1 first.')
     return (
       (await whyUnresolved(context)) ??
-      pass(`CoreDNS runs on ${listed(nodes)}, and answers w-1 through its Service.`, evidence)
+      pass(
+        `CoreDNS runs on ${listed(nodes)} and answers queries from w-1 through its Service.`,
+        evidence,
+      )
     )
   })
 }
@@ -53,12 +56,12 @@ async function whyUnresolved(context: GraderContext): Promise<Verdict | null> {
   const service = await context.query.get<{ spec: { clusterIP: string } }>(SERVICE)
   if (!service.ok)
     return service.status === 404
-      ? fail('no-service', 'There is no Service kube-dns in kube-system. Create it again.')
+      ? fail('no-service', 'There is no kube-dns Service in kube-system. Create it again.')
       : unanswered(service)
   const address = service.value.spec.clusterIP
   const unreachable = fail(
     'unreachable',
-    `w-1 gets no answer from the Service kube-dns at ${address}. Check kube-proxy there, and the endpoints of the Service.`,
+    `w-1 gets no response from the kube-dns Service at ${address}. Check kube-proxy on w-1 and the Service's endpoints.`,
   )
   const dug = await context.query.exec('w-1', ['sh', '-c', DIG, 'dig', address])
   if (!dug.ok) return unanswered(dug)
@@ -72,6 +75,6 @@ async function whyUnresolved(context: GraderContext): Promise<Verdict | null> {
   if (stdout.includes('.kube-system.svc.')) return null
   return fail(
     'names-unknown',
-    `CoreDNS answers w-1, but does not know the name of its own Service at ${address}. Check its log, and the plugin kubernetes in its Corefile.`,
+    `CoreDNS responds to w-1 but cannot resolve its own Service address, ${address}. Check its log and the kubernetes plugin in its Corefile.`,
   )
 }

@@ -34,7 +34,7 @@ export function survivedDrill({ history }: GraderContext): Verdict {
   if (!start)
     return fail(
       'not-started',
-      'The test has not run yet. When the cluster is complete, run lab start.',
+      'The test has not run yet. Run lab start once the cluster is complete.',
     )
   const notes = history.notes('round').filter(({ ms }) => ms > start.ms)
   const rounds = notes.map(({ values }): Round => ({
@@ -48,13 +48,10 @@ export function survivedDrill({ history }: GraderContext): Verdict {
   if (lost) return lost
   const next = CONTROL_PLANES[rounds.length]
   if (next)
-    return fail(
-      'still-testing',
-      `The test is at ${next}. Leave the machines alone until it is over.`,
-    )
+    return fail('still-testing', `The test is at ${next}. Leave the nodes alone until it is over.`)
   const longest = Math.max(...rounds.map(({ off }) => writesLongestOutage(history, off).atMost))
   return pass(
-    `Each machine was lost in turn and came back. While one was off, writes failed for at most ${seconds(longest)} s at a time.`,
+    `Each node was powered off in turn and came back. While one was off, writes failed for at most ${seconds(longest)} s at a time.`,
     notes.flatMap(({ evidence }) => evidence),
   )
 }
@@ -67,7 +64,7 @@ function judgeRound(history: History, { node, off, isBack }: Round): Verdict {
   if (byHand)
     return fail(
       'disturbed',
-      `${byHand.target} was changed by hand during the test. Leave the machines alone, ${AGAIN}`,
+      `${byHand.target} was changed by hand during the test. Leave the nodes alone ${AGAIN}`,
       byHand.evidence,
     )
   const evidence = writesUp(history).evidence(off)
@@ -91,7 +88,7 @@ function judgeRound(history: History, { node, off, isBack }: Round): Verdict {
       ? pass(`The cluster survived the loss of ${machines}.`)
       : fail(
           'not-back',
-          `${machines} did not work again within ${RETURN_LIMIT_MS / 1000} s after the power was back. Repair that, ${AGAIN}`,
+          `${machines} did not recover within ${RETURN_LIMIT_MS / 1000} s of powering on. Find the cause, fix it, ${AGAIN}`,
         )
   return judge(isAtMost(outage, OUTAGE_MS, off), {
     no: () => stopped(`no write succeeded for more than ${OUTAGE_MS / 1000} s`),

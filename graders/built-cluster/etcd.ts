@@ -33,7 +33,7 @@ export function etcdFormed({ history }: GraderContext): Verdict {
   if (silent.length > 0 || !list)
     return fail(
       'no-answer',
-      `etcd is running on all three hosts, but does not answer as a member on ${listed(silent.length > 0 ? silent : HOSTS)}. Wait a moment, or check its certificates.`,
+      `etcd is running on all three hosts, but is not responding as a member on ${listed(silent.length > 0 ? silent : HOSTS)}. Wait a moment, or check its certificates.`,
     )
-  return pass('The three hosts are voters of one etcd cluster.', list.evidence)
+  return pass('All three hosts are voting members of one etcd cluster.', list.evidence)
 }

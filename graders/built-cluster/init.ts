@@ -45,7 +45,7 @@ export function clusterCreated(context: GraderContext): Verdict | Promise<Verdic
       ? pass('The cluster accepts writes through its endpoint lb:6443.')
       : fail(
           'endpoint-silent',
-          'An API server is ready, but writes through lb:6443 fail, so no machine can join. Check HAProxy on lb-1.',
+          'An API server is ready, but writes through lb:6443 fail, so no node can join. Check HAProxy on lb-1.',
         )
   })
 }
@@ -57,11 +57,11 @@ async function wrongEndpoint(
   config: string,
 ): Promise<Verdict | null> {
   const endpoint = /^controlPlaneEndpoint: "?([^\s"]{1,100})/m.exec(config)?.[1]
-  const again = 'Run kubeadm reset, and create the cluster with the endpoint lb:6443.'
+  const again = 'Run kubeadm reset and create the cluster with the endpoint lb:6443.'
   if (endpoint === undefined)
     return fail(
       'no-endpoint',
-      `The cluster has no control plane endpoint, so it cannot get a second control plane node. ${again}`,
+      `The cluster has no control plane endpoint, so a second control plane node cannot join. ${again}`,
     )
   const [host = '', port = '6443'] = endpoint.split(':')
   const wrong = (why: string): Verdict =>
@@ -76,20 +76,20 @@ async function wrongEndpoint(
   const other = addresses.find((address) => address !== balancer)
   if (other === undefined) return null
   const machine = history.machines().find(({ address }) => address === other)
-  return wrong(`which leads to ${machine?.name ?? other}, and not to the address of lb`)
+  return wrong(`which resolves to ${machine?.name ?? other} instead of lb`)
 }
 
 function wrongEtcd(config: string): Verdict | null {
   if (!/^ {2}external:/m.test(config))
     return fail(
       'stacked-etcd',
-      'kubeadm has started an etcd of its own. Run kubeadm reset, and create the cluster with etcd.external in its configuration.',
+      'kubeadm has started its own etcd. Run kubeadm reset and create the cluster with etcd.external in its configuration.',
     )
   // Only the endpoints of etcd are lists of URLs in this configuration.
   const hosts = new Set(config.match(/^ {4}- https:\/\/\S+/gm)).size
   if (hosts >= ETCD_HOSTS) return null
   return fail(
     'etcd-hosts-missing',
-    `The API servers know only ${counted(hosts, 'etcd host')} of three. Create the cluster again, with all three as endpoints.`,
+    `The API servers are configured with only ${counted(hosts, 'etcd host')} out of three. Create the cluster again with all three as endpoints.`,
   )
 }

@@ -32,7 +32,7 @@ export function controlPlanesJoined(context: GraderContext): Verdict | Promise<V
       if (stopped.length > 0)
         return fail(
           'component-down',
-          `All three machines have joined, but ${listed(stopped)} ${agreed(stopped.length, 'is', 'are')} not running. Wait a moment, or check the manifests there.`,
+          `All three nodes have joined, but ${listed(stopped)} ${agreed(stopped.length, 'is', 'are')} not running. Wait a moment, or check the manifests there.`,
         )
       const evidence = CONTROL_PLANES.flatMap((node) => history.nodes(node).at(-1)?.evidence ?? [])
       return pass(
@@ -42,7 +42,7 @@ export function controlPlanesJoined(context: GraderContext): Verdict | Promise<V
     }
     const mistake =
       missing.length < CONTROL_PLANES.length ? await mistakeOn(context, missing) : null
-    const message = `${listed(missing)} ${agreed(missing.length, 'is', 'are')} not a working part of the control plane yet. Join each machine with kubeadm join --control-plane.`
+    const message = `${listed(missing)} ${agreed(missing.length, 'is', 'are')} not a working part of the control plane yet. Join each node with kubeadm join --control-plane.`
     return mistake ?? fail('not-joined', message)
   })
 }
@@ -65,14 +65,14 @@ async function mistakeOn(
   if (worker)
     return fail(
       'joined-as-worker',
-      `${worker} has joined, but has not started an API server. If it joined as a worker, reset it, and join it with --control-plane.`,
+      `${worker} has joined but has not started an API server. If it joined as a worker, reset it and rejoin with --control-plane.`,
     )
   for (const node of strangers.filter(hasServer)) {
     const ran = await query.exec(node, ['test', '-e', SUPER_ADMIN])
     if (ran.ok && ran.value.exitCode === 0)
       return fail(
         'own-cluster',
-        `${node} runs a cluster of its own, because kubeadm init ran there. Reset it, and use kubeadm join.`,
+        `${node} is running its own cluster because kubeadm init ran there. Reset it and use kubeadm join.`,
       )
   }
   if (strangers.every(hasServer)) return null
@@ -80,6 +80,6 @@ async function mistakeOn(
   if (uploaded.ok || uploaded.status !== 404) return null
   return fail(
     'certificates-gone',
-    `${listed(strangers)} cannot download the cluster's certificates, because they were never uploaded or have expired. Upload them again, and join with the new key.`,
+    `${listed(strangers)} cannot download the cluster's certificates, because they were never uploaded or have expired. Upload them again and join with the new key.`,
   )
 }

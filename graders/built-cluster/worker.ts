@@ -17,13 +17,13 @@ export function workerJoined(context: GraderContext): Verdict | Promise<Verdict>
   return inCluster(context, async () => {
     const ready = readinessOf(history, WORKER)
     if (ready === undefined)
-      return fail('not-joined', 'The cluster has no Node w-1. Join it with kubeadm join.')
+      return fail('not-joined', 'The cluster has no Node named w-1. Join it with kubeadm join.')
     if (ready !== 'True')
-      return fail('not-ready', 'w-1 has joined, but is not Ready. Check its kubelet.')
+      return fail('not-ready', 'w-1 has joined but is not Ready. Check its kubelet.')
     return (
       (await wrongConnection(context)) ??
       pass(
-        'w-1 has joined and is Ready, and its kubelet does not depend on one control plane machine.',
+        'w-1 has joined and is Ready, and its kubelet does not depend on any single control plane node.',
         history.nodes(WORKER).at(-1)?.evidence,
       )
     )
@@ -44,7 +44,7 @@ async function wrongConnection(context: GraderContext): Promise<Verdict | null> 
   if (peers.length === 0)
     return fail(
       'not-connected',
-      'The kubelet on w-1 has no connection to port 6443 of any machine. Wait a moment, or read its log.',
+      'The kubelet on w-1 has no connection to port 6443 on any host. Wait a moment, or read its log.',
     )
   const direct = history
     .machines()
@@ -55,7 +55,7 @@ async function wrongConnection(context: GraderContext): Promise<Verdict | null> 
   if (direct)
     return fail(
       'past-the-balancer',
-      `The kubelet on w-1 is connected to ${direct.address}:6443, which is ${direct.name}, so w-1 would be lost with that machine. Let the kubelet use lb:6443.`,
+      `The kubelet on w-1 is connected to ${direct.address}:6443, which is ${direct.name}, so losing that node would cut off w-1. Configure the kubelet to use lb:6443.`,
     )
   sightings.set(key, { from, to: now() })
   return null

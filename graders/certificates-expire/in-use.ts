@@ -29,7 +29,7 @@ export function finishedAt({ sightings }: GraderContext): number | null {
 }
 
 export async function newCertificatesInUse(context: GraderContext): Promise<Verdict> {
-  const done = pass('No API server gets requests with an old certificate any more.')
+  const done = pass('No API server is still receiving requests with an old certificate.')
   if (finishedAt(context) !== null) return done
   const blind = unobservable(context, ['processes'])
   if (blind) return blind
@@ -44,7 +44,10 @@ export async function newCertificatesInUse(context: GraderContext): Promise<Verd
 
 function renewedAndRestarted(context: GraderContext, node: string): Verdict {
   if (!isRenewed(context, node)) {
-    return fail('not-renewed', `The certificates of ${node} are not renewed yet. Do that first.`)
+    return fail(
+      'not-renewed',
+      `The certificates on ${node} have not been renewed yet. Renew them first.`,
+    )
   }
   const down = COMPONENTS.find((component) => !workingRun(context, node, component))
   if (down) {
@@ -87,7 +90,7 @@ async function onlyNewRequests(context: GraderContext, node: string): Promise<Ve
     const metrics = await query.getText(node, '/metrics')
     const count = metrics.ok ? EXPIRING.exec(metrics.value)?.[1] : undefined
     if (count === undefined) {
-      return fail('component-down', `The API server on ${node} does not answer yet. Wait for it.`)
+      return fail('component-down', `The API server on ${node} is not responding yet. Wait for it.`)
     }
     const from = sightings.get(series + count)?.from ?? context.now()
     sightings.set(series + count, { from, to: Math.max(from, asked) })
@@ -96,7 +99,7 @@ async function onlyNewRequests(context: GraderContext, node: string): Promise<Ve
   return readings().length > 1
     ? fail(
         'old-certificate-in-use',
-        `The API server on ${node} still gets requests with a certificate that expires tonight. Restart the scheduler and the controller manager there, and stop using the old kubeconfig.`,
+        `The API server on ${node} is still receiving requests with a certificate that expires tonight. Restart the scheduler and the controller manager there, and stop using the old kubeconfig.`,
       )
     : fail('still-counting', `The lab is counting the requests to ${node}. Wait a few seconds.`)
 }

@@ -15,7 +15,7 @@ const CURRENT = String.raw`kubectl config view --minify --flatten | sed -nE '/cl
 const TRY_OUT = ['kubectl', '--request-timeout=2s', 'auth', 'can-i', 'list', 'nodes']
 
 const RENEWED = pass(
-  'kubectl on the workstation works with credentials that do not expire within a day.',
+  'kubectl on the workstation works, and its credentials are valid for more than a day.',
 )
 const OLD = fail(
   'old-kubeconfig',

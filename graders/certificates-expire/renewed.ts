@@ -36,7 +36,7 @@ export async function allRenewed(context: GraderContext): Promise<Verdict> {
   if (others.status === 'fail') return others
   if (untouched.length > 0) {
     const has = agreed(untouched.length, 'has', 'have')
-    const message = `${listed(untouched)} still ${has} the old certificates. Renew them there, too.`
+    const message = `${listed(untouched)} still ${has} the old certificates. Renew those as well.`
     return fail('node-left-out', message)
   }
   return others.status === 'error'
@@ -55,7 +55,7 @@ async function nodeRenewed(context: GraderContext, node: string): Promise<Verdic
   if (left.length > 0) {
     return fail(
       'partly-renewed',
-      `On ${node}, ${listed(left)} ${agreed(left.length, 'has', 'have')} no certificate from the right authority that is valid for ${RENEWED_FOR_DAYS} more days. Renew all certificates of that node.`,
+      `On ${node}, ${listed(left)} ${agreed(left.length, 'has', 'have')} no certificate that is signed by the correct CA and valid for ${RENEWED_FOR_DAYS} more days. Renew all certificates on that node.`,
     )
   }
   const served = and(...(await Promise.all(SERVERS.map((each) => presents(context, node, each)))))
@@ -73,13 +73,13 @@ async function presents(
   const served = await context.query.servedCertificate(node, port)
   const server = `${name} on ${node}`
   if (!served.ok) {
-    const message = `${server} does not answer on port ${port}. Wait until it is running again.`
+    const message = `${server} is not responding on port ${port}. Wait until it is running again.`
     return unobservable(context, ['processes']) ?? fail('server-down', message)
   }
   if (served.value.trusted && lasts(context, served.value.expires)) return pass('')
-  const which = served.value.trusted ? 'its old certificate' : 'a certificate that clients refuse'
+  const which = served.value.trusted ? 'its old certificate' : 'a certificate that clients reject'
   return fail(
     'wrong-certificate-served',
-    `${server} presents ${which} on port ${port}. Check the file that its manifest names.`,
+    `${server} presents ${which} on port ${port}. Check the file named in its manifest.`,
   )
 }

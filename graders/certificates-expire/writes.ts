@@ -31,7 +31,7 @@ export function writesWentOn(context: GraderContext): Verdict {
   if (outage.longestMs > WRITES_STOPPED_MS) {
     return fail(
       'writes-stopped',
-      `No write succeeded for ${seconds(outage.longestMs)} s; at most ${seconds(WRITES_STOPPED_MS)} s are allowed. Reset the lab, and restart one node at a time.`,
+      `No write succeeded for ${seconds(outage.longestMs)} s, and the limit is ${seconds(WRITES_STOPPED_MS)} s. Reset the lab and restart one node at a time.`,
     )
   }
   if (finished === null || outage.knownUntil < finished) {
@@ -52,7 +52,7 @@ function downTogether({ history }: GraderContext, window: Interval): Verdict | n
     if (!first) continue
     return fail(
       'restarted-together',
-      `${words} were down at the same time, so the API could not work. Reset the lab, and restart one node at a time.`,
+      `${words} were down at the same time, so the API was unavailable. Reset the lab and restart one node at a time.`,
       fact.evidence(first),
     )
   }

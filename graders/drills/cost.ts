@@ -48,7 +48,7 @@ const readCost: Reader<readonly Work[]> = (text) => {
     ? { said: named }
     : {
         code: 'unclear-answer',
-        why: 'Answer either with "nothing", or with the work that stopped.',
+        why: 'Answer with either "nothing" or a list of what was down.',
       }
 }
 
@@ -57,7 +57,10 @@ export function costStated(context: GraderContext, drill: Drill): Verdict | Prom
   if (over === undefined) {
     return (
       unobservable(context, ['answers']) ??
-      fail('not-over-yet', 'The cost is known only when the failure is over. Repair it first.')
+      fail(
+        'not-over-yet',
+        'The impact is not known until the failure is over. Restore the cluster first.',
+      )
     )
   }
   return withTries(context, {
@@ -91,8 +94,8 @@ function judgeCost(
     return { isRight, words: `${work} ${seconds(seenMs)} s` }
   })
   if (!costs.every(({ isRight }) => isRight)) {
-    return fail('not-the-cost', 'The timeline shows something else for this drill.', evidence)
+    return fail('not-the-cost', 'That does not match the timeline for this drill.', evidence)
   }
   const times = costs.map(({ words }) => words).join(', ')
-  return pass(`Until the repair, the work stopped for this long: ${times}.`, evidence)
+  return pass(`Downtime before the fix: ${times}.`, evidence)
 }

@@ -40,15 +40,18 @@ export function diagnosed(context: GraderContext, drill: Drill): Promise<Verdict
     read: readDiagnosis(context.history),
     judge({ said }) {
       if (said.node !== node || said.part !== part) {
-        return fail('not-what-failed', 'The failure is in another part, or on another node.')
+        return fail(
+          'not-what-failed',
+          'The failure is in a different component or on a different node.',
+        )
       }
       if (!namesOf(cause).some((name) => isSame(name, said.culprit))) {
         return fail(
           'not-the-culprit',
-          'The node and the part are right, but the cause is not. Name the misspelt setting itself, or the file that is missing.',
+          'The node and component are right, but the root cause is not. Name the misspelt setting or the missing file.',
         )
       }
-      return pass(`${PROGRAMS[part]} on ${node} could not start, because ${why(cause)}.`, evidence)
+      return pass(`${PROGRAMS[part]} on ${node} could not start because ${why(cause)}.`, evidence)
     },
   })
 }
@@ -65,7 +68,7 @@ function readDiagnosis(history: History): Reader<Diagnosis> {
     if (last === undefined || rest.length === 0 || !('said' in node)) {
       return {
         code: 'unclear-answer',
-        why: 'Answer with a node of this lab, the part that failed there, and the misspelt setting or the missing file. For example: cp-1 etcd server.crt',
+        why: 'Answer with the node, the component that failed, and the misspelt setting or the missing file. For example: cp-1 etcd server.crt',
       }
     }
     const part = readPart(rest.join(' '))

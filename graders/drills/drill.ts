@@ -32,7 +32,7 @@ export function inDrill(
       const how = number === 1 ? 'Run' : `Finish drill ${number - 1}, and then run`
       return (
         unobservable(context, ['faults']) ??
-        fail('not-started', `Drill ${number} has not begun. ${how} \`lab start\`.`)
+        fail('not-started', `Drill ${number} has not started. ${how} \`lab start\`.`)
       )
     }
     return check(context, {

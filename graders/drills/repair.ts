@@ -38,7 +38,7 @@ export async function repaired(context: GraderContext, drill: Drill): Promise<Ve
       unobservable(context, ['processes']) ??
       fail(
         'not-repaired',
-        'The part that failed is not running yet. Find the cause, and repair it.',
+        'The failed component is not running yet. Find the root cause and fix it.',
       )
     )
   }
@@ -59,13 +59,13 @@ function notHealthy(context: GraderContext): Verdict {
   const rest =
     missing.length > 0
       ? `the cluster still needs ${listed(missing)}`
-      : `the whole cluster must work for ${STABLE_MS / 1000} s without a break`
-  return fail('not-healthy-yet', `The part that failed is running again, but ${rest}.`)
+      : `the whole cluster must stay healthy for ${STABLE_MS / 1000} s`
+  return fail('not-healthy-yet', `The failed component is running again, but ${rest}.`)
 }
 
 function passed({ part, node, sinceMs, evidence }: Drill, over: number): Verdict {
   return pass(
-    `${PROGRAMS[part]} on ${node} works again. The whole cluster was healthy ${seconds(over - sinceMs)} s after the failure.`,
+    `${PROGRAMS[part]} on ${node} has recovered. The whole cluster was healthy ${seconds(over - sinceMs)} s after the failure.`,
     evidence,
   )
 }

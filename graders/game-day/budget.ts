@@ -78,7 +78,7 @@ function withinBudget(context: GraderContext, game: Game, budget: Budget): Verdi
     ...worst.outages.flatMap((each) => up.evidence(each)),
   ]
   if (lost.atLeast > limitMs) {
-    const next = 'Find the weakness on the timeline, and remove it before the next game.'
+    const next = 'Find the weak point on the timeline and fix it before the next game.'
     return fail(budget.codeOf(worst), `${spent}${costWords(worst)} ${next}`, evidence)
   }
   if (!game.end) return playing(context, game, spent)
@@ -114,7 +114,7 @@ function answeredByOthers(history: History, { window }: Game): Verdict | null {
   if (others.length === 0) return null
   return fail(
     'answered-by-others',
-    'Some answers did not come from a Pod of the application. Let the Pods answer, and start a new game.',
+    'Some responses did not come from an application Pod. Send all traffic to the Pods and start a new game.',
     others.flatMap(({ evidence }) => evidence),
   )
 }

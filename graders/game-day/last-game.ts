@@ -40,7 +40,7 @@ export function lastGame({ history, now }: GraderContext): Game | undefined {
 export function notStarted(context: GraderContext): Verdict {
   return (
     unobservable(context, ['faults']) ??
-    fail('not-started', 'No game has begun. Prepare the cluster, then run `lab start`.')
+    fail('not-started', 'No game has started. Prepare the cluster, then run `lab start`.')
   )
 }
 
@@ -50,7 +50,7 @@ export function playing(context: GraderContext, { minutes, window }: Game, state
   const left = counted(Math.max(1, Math.ceil(minutes - playedMs / 60_000)), 'minute')
   return (
     unobservable(context, ['faults']) ??
-    fail('playing', `The game is running, and ends within ${left}. ${state}`)
+    fail('playing', `The game is running and ends within ${left}. ${state}`)
   )
 }
 
@@ -64,7 +64,7 @@ export function won(
   if (end?.values['early']) {
     return fail(
       'ended-early',
-      'The game ended early, because acknowledged orders had disappeared. Start a new game with `lab start`.',
+      'The game ended early because acknowledged orders had disappeared. Start a new game with `lab start`.',
       end.evidence,
     )
   }
@@ -75,7 +75,7 @@ export function won(
   if (start.values['faults'] === 'instructor' && injected.length < INSTRUCTOR_FAULTS) {
     return fail(
       'too-few-faults',
-      `An instructor injected ${counted(injected.length, 'fault')} during the game, but it counts only with ${INSTRUCTOR_FAULTS} or more. Start a new game with \`lab start\`.`,
+      `An instructor injected ${counted(injected.length, 'fault')} during the game, but at least ${INSTRUCTOR_FAULTS} are required. Start a new game with \`lab start\`.`,
       start.evidence,
     )
   }

@@ -14,14 +14,14 @@ import { lastGame, notStarted, playing, won } from './last-game.ts'
 export function nothingLost(context: GraderContext): Verdict {
   const game = lastGame(context)
   if (!game) return notStarted(context)
-  if (!game.end) return playing(context, game, 'The orders are read when it is over.')
+  if (!game.end) return playing(context, game, 'The lab checks the orders when it ends.')
   const acknowledged = Number(game.end.values['acknowledged'])
   const reads = game.notes('read')
   const lacking = reads.filter(({ values }) => values['missing'] !== 0)
   if (lacking.length > 0) {
     return fail(
       'writes-lost',
-      `Acknowledged writes are lost: ${listed(lacking.map(({ text }) => text))}. Play again, and repair etcd without going back to older data.`,
+      `Acknowledged writes were lost: ${listed(lacking.map(({ text }) => text))}. Play again, and recover etcd without restoring older data.`,
       lacking.flatMap(({ evidence }) => evidence),
     )
   }
@@ -33,7 +33,7 @@ export function nothingLost(context: GraderContext): Verdict {
       unobservable(context, ['faults']) ??
       fail(
         'member-silent',
-        `The game is over, but etcd on ${listed(silent)} has not answered yet. If ${agreed(silent.length, 'this member is', 'these members are')} broken, repair ${agreed(silent.length, 'it', 'them')}, so that the orders can be read.`,
+        `The game is over, but etcd on ${listed(silent)} has not responded yet. If ${agreed(silent.length, 'this member is', 'these members are')} broken, fix ${agreed(silent.length, 'it', 'them')} so that the lab can read the orders.`,
         game.end.evidence,
       )
     )
@@ -41,7 +41,7 @@ export function nothingLost(context: GraderContext): Verdict {
   if (acknowledged === 0) {
     return fail(
       'nothing-written',
-      'The API acknowledged no order, so none could be lost. Make sure that ConfigMaps can be created in the namespace orders, and play again.',
+      'The API acknowledged no orders, so there is nothing to check. Make sure that ConfigMaps can be created in the orders namespace, and play again.',
       game.end.evidence,
     )
   }

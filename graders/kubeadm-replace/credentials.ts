@@ -29,13 +29,13 @@ export async function credentialsExist(context: GraderContext): Promise<Verdict>
       data?.['usage-bootstrap-authentication'] === btoa('true'),
   )
   if (!hasToken) {
-    return fail('no-token', 'The cluster has no token with which a node can join. Create one.')
+    return fail('no-token', 'The cluster has no bootstrap token for joining a node. Create one.')
   }
   if (!items.some(({ metadata }) => metadata.name === 'kubeadm-certs')) {
     return fail(
       'certificates-expired',
-      'There is a token, but the Secret kubeadm-certs has expired, so no certificate key works. Upload the certificates again.',
+      'There is a token, but the kubeadm-certs Secret has expired, so no certificate key works. Upload the certificates again.',
     )
   }
-  return pass('The cluster has a token for joining, and the Secret kubeadm-certs.')
+  return pass('The cluster has a bootstrap token and the kubeadm-certs Secret.')
 }

@@ -43,7 +43,7 @@ export async function joined(context: GraderContext): Promise<Verdict> {
   const unfinished = (why: string): Verdict => fail('join-unfinished', why, last?.evidence)
   const found = holdsFor(whole.holding, WHOLE_FOR_MS, window, whole.gaps, history.pauses())
   if (found.seen !== 'yes' && missing) {
-    return unfinished(`${missing[0]} Wait until kubeadm join has ended, and read its output.`)
+    return unfinished(`${missing[0]} Wait for kubeadm join to finish, then read its output.`)
   }
   return judge(found, {
     yes: (span) =>
@@ -52,18 +52,20 @@ export async function joined(context: GraderContext): Promise<Verdict> {
         whole.evidence(span),
       ),
     no: () =>
-      unfinished(`All parts of ${DEAD} work, but not for ${seconds(WHOLE_FOR_MS)} s yet. Wait.`),
+      unfinished(
+        `All components on ${DEAD} are up, but have not been stable for ${seconds(WHOLE_FOR_MS)} s yet. Wait.`,
+      ),
   })
 }
 
 /** Each part in the order in which it appears during a join, with the sentence for its absence. */
 function partsOf(history: History): (readonly [string, Timeline])[] {
   return [
-    [`The new etcd member of ${DEAD} has not started, or has no vote yet.`, replaced(history)],
-    [`etcd on ${DEAD} does not answer.`, memberUp(history, DEAD)],
-    [`The API server on ${DEAD} does not accept writes.`, apiUp(history, DEAD, 'write')],
+    [`The new etcd member on ${DEAD} has not started or cannot vote yet.`, replaced(history)],
+    [`etcd on ${DEAD} is not responding.`, memberUp(history, DEAD)],
+    [`The API server on ${DEAD} is not accepting writes.`, apiUp(history, DEAD, 'write')],
     [`The load balancer has marked ${DEAD} as down.`, inRotation(history, 'lb-1', DEAD)],
-    [`The Node ${DEAD} is not Ready.`, nodeReady(history, DEAD)],
+    [`Node ${DEAD} is not Ready.`, nodeReady(history, DEAD)],
     ...['kube-controller-manager', 'kube-scheduler'].map(
       (name) => [`${name} on ${DEAD} is not running.`, componentUp(history, DEAD, name)] as const,
     ),
@@ -79,6 +81,6 @@ async function withoutMember({ history, query }: GraderContext): Promise<Verdict
   if (isWorker.value.exitCode !== 0) return notJoined
   return fail(
     'joined-as-worker',
-    `${DEAD} has joined as a worker, so etcd still has two members. Reset it, and join again with --control-plane.`,
+    `${DEAD} has joined as a worker, so etcd still has two members. Reset it and rejoin with --control-plane.`,
   )
 }

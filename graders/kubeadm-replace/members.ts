@@ -26,13 +26,13 @@ export function oldMemberRemoved(context: GraderContext): Verdict {
     return fail('living-member-removed', message, last.evidence)
   }
   if (!last.members.some(({ id }) => id === old.id)) {
-    return pass(`etcd does not list the old member ${old.id} any more.`, last.evidence)
+    return pass(`etcd no longer lists the old member ${old.id}.`, last.evidence)
   }
   return nodeDeletedAt(history) === null
-    ? fail('still-listed', `etcd still lists the old member of ${DEAD}. Remove it.`, last.evidence)
+    ? fail('still-listed', `etcd still lists the old member on ${DEAD}. Remove it.`, last.evidence)
     : fail(
         'member-left-behind',
-        `The Node ${DEAD} was deleted, but etcd still lists its old member ${old.id}. Remove the member with etcdctl.`,
+        `Node ${DEAD} was deleted, but etcd still lists its old member ${old.id}. Remove the member with etcdctl.`,
         last.evidence,
       )
 }

@@ -34,7 +34,7 @@ export function survives(context: GraderContext): Verdict {
   const found = holdsFor(proof.holding, SURVIVES_FOR_MS, window, proof.gaps, history.pauses())
   const long = `${SURVIVES_FOR_MS / 1000} s`
   if (found.seen === 'yes') {
-    const message = `Writes succeeded for ${long} while another node was away, so the vote of ${DEAD} counts.`
+    const message = `Writes succeeded for ${long} while another node was down, so ${DEAD} counts towards quorum.`
     return pass(message, proof.evidence(found.value))
   }
 
@@ -53,7 +53,7 @@ export function survives(context: GraderContext): Verdict {
   }
   return fail(
     'quorum-lost',
-    `Without ${listed(off)}, etcd has no quorum. Bring the nodes back, and test with one node after ${DEAD} has joined.`,
+    `Without ${listed(off)}, etcd has no quorum. Bring the nodes back, then power off just one after ${DEAD} has joined.`,
     oneOff.evidence(window),
   )
 }

@@ -27,7 +27,7 @@ interface DaemonSet {
 export async function firstNode({ history, query }: GraderContext): Promise<Verdict> {
   const node = CONTROL_PLANES.find((each) => finishedMs(history, each) < NEVER)
   if (!node) {
-    const message = `No node runs its API server, controller manager and scheduler in version ${TARGET} yet. Upgrade one with kubeadm upgrade apply.`
+    const message = `No node has its API server, controller manager and scheduler on ${TARGET} yet. Upgrade one with kubeadm upgrade apply.`
     return fail('not-upgraded', message)
   }
   const stored = await query.get<ConfigMap>(CONFIGURATION)
@@ -39,7 +39,7 @@ export async function firstNode({ history, query }: GraderContext): Promise<Verd
       `The control plane on ${node} runs ${TARGET}, and kubeadm has stored that version.`,
       evidence,
     )
-  const message = `The control plane on ${node} runs ${TARGET}, but the ConfigMap kubeadm-config does not name that version. Run kubeadm upgrade apply there, or wait until it has finished.`
+  const message = `The control plane on ${node} runs ${TARGET}, but the kubeadm-config ConfigMap does not record that version. Run kubeadm upgrade apply there, or wait until it has finished.`
   return fail('old-configuration', message, evidence)
 }
 
@@ -50,12 +50,12 @@ export async function oneAtATime({ history, query }: GraderContext): Promise<Ver
   for (const [i, node] of begun.entries()) {
     const next = begun[i + 1]
     if (next === undefined || finishedMs(history, node) <= begunMs(history, next)) continue
-    const message = `The upgrade of ${next} began before that of ${node} had finished. Reset the lab, and upgrade one node at a time.`
+    const message = `The upgrade of ${next} started before ${node} had finished. Reset the lab and upgrade one node at a time.`
     return fail('together', message, evidenceOf(history, [node, next]))
   }
   const old = CONTROL_PLANES.filter((node) => finishedMs(history, node) === NEVER)
   if (old.length > 0) {
-    const message = `The control plane is not upgraded yet on ${listed(old)}. Upgrade one node at a time.`
+    const message = `The control plane has not been upgraded yet on ${listed(old)}. Upgrade one node at a time.`
     return fail('not-upgraded', message)
   }
   const proxy = await query.get<DaemonSet>(KUBE_PROXY)
@@ -63,7 +63,7 @@ export async function oneAtATime({ history, query }: GraderContext): Promise<Ver
   const [container] = proxy.ok ? proxy.value.spec.template.spec.containers : []
   const evidence = evidenceOf(history, CONTROL_PLANES)
   if (versionIn(container?.image ?? '') === TARGET)
-    return pass(`${listed(begun)} were upgraded one after another, and then kube-proxy.`, evidence)
+    return pass(`${listed(begun)} were upgraded one at a time, followed by kube-proxy.`, evidence)
   const message = `All control plane nodes run ${TARGET}, but kube-proxy does not. Let kubeadm upgrade node finish on the last node.`
   return fail('old-addons', message, evidence)
 }

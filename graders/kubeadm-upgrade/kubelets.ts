@@ -32,12 +32,12 @@ export function kubeletsInOrder({ history }: GraderContext): Verdict {
       (each) => firstUpgradedMs(history, each, 'kube-apiserver') > ms,
     )
     if (older.length === 0) continue
-    const message = `The kubelet on ${node} got ${TARGET} before the API server on ${listed(older)}. Reset the lab, and upgrade the API servers first.`
+    const message = `The kubelet on ${node} was upgraded to ${TARGET} before the API server on ${listed(older)}. Reset the lab and upgrade the API servers first.`
     return fail('kubelet-too-new', message, evidenceOf(history, [node, ...older]))
   }
   const old = withOldKubelet(history)
   if (old.length > 0) {
-    const message = `The old kubelet still runs on ${listed(old)}. Install ${TARGET} there after the control plane, and restart the kubelet.`
+    const message = `The old kubelet is still running on ${listed(old)}. Install ${TARGET} there after the control plane, and restart the kubelet.`
     return fail('old-kubelet', message)
   }
   for (const node of NODES) {
@@ -61,13 +61,13 @@ export function drainedFirst({ history }: GraderContext): Verdict {
   for (const node of NODES) {
     const ms = firstUpgradedMs(history, node, 'kubelet')
     if (ms === NEVER || wasDrained(history, node, ms)) continue
-    const message = `${node} was not drained when its kubelet restarted with ${TARGET}. Reset the lab, and drain each node first.`
+    const message = `${node} was not drained when its kubelet restarted with ${TARGET}. Reset the lab and drain each node first.`
     return fail('not-drained', message, evidenceOf(history, [node]))
   }
   const old = withOldKubelet(history)
   if (old.length === 0)
     return pass('Every node was drained when its kubelet was upgraded.', evidenceOf(history, NODES))
-  const message = `The old kubelet still runs on ${listed(old)}. Drain each node before you upgrade its kubelet.`
+  const message = `The old kubelet is still running on ${listed(old)}. Drain each node before you upgrade its kubelet.`
   return fail('not-done-yet', message)
 }
 

@@ -42,18 +42,18 @@ export async function firedLive(context: GraderContext): Promise<Verdict> {
   if (asked.value.exitCode === REFUSED)
     return fail(
       'prometheus-down',
-      'Prometheus on lb-1 does not accept connections. Start it again.',
+      'Prometheus on lb-1 is not accepting connections. Start it again.',
     )
   const [rules, samples] = asked.value.stdout.split('\n').filter(Boolean)
   if (asked.value.exitCode !== 0 || rules === undefined || samples === undefined)
-    return error('prometheus-silent', 'Prometheus on lb-1 did not answer.')
+    return error('prometheus-silent', 'Prometheus on lb-1 did not respond.')
   const rule = (JSON.parse(rules) as Rules).data.groups
     .flatMap((group) => group.rules)
     .find(({ name }) => name === ALERT)
   if (!rule)
     return fail(
       'not-loaded',
-      `Prometheus has no alert named ${ALERT}. Copy your rule to lb-1, and reload Prometheus.`,
+      `Prometheus has no alert named ${ALERT}. Copy your rule to lb-1 and reload Prometheus.`,
     )
   const firingMs = (JSON.parse(samples) as Samples).data.result
     .flatMap(({ values }) => values)
@@ -74,7 +74,7 @@ function compare({ history }: GraderContext, rule: Rule, firingMs: readonly numb
   if (fired.length === 0)
     return fail(
       'not-fired-yet',
-      'Your alert is loaded, but has not fired in a failover yet. Kill the leading scheduler, and wait.',
+      'Your alert is loaded but has not fired during a failover yet. Kill the active scheduler and wait.',
     )
   const good = fired.findLast(
     ({ gap }) => firstIn(gap.from - NOTICED_WITHIN_MS, gap.from) === undefined,
@@ -82,17 +82,17 @@ function compare({ history }: GraderContext, rule: Rule, firingMs: readonly numb
   if (!good)
     return fail(
       'fired-before',
-      'Your alert was already firing while a scheduler still led. Correct the rule, load it again, and cause another failover.',
+      'Your alert was already firing while there was still a leader. Correct the rule, load it again, and trigger another failover.',
     )
   const { gap, ms } = good
   if (gap.next === null || rule.state === 'firing')
     return fail(
       'still-firing',
-      'Your alert has fired. Wait until another scheduler leads and the alert has ended.',
+      'Your alert has fired. Wait for another scheduler to take over and the alert to resolve.',
       gap.evidence,
     )
   return pass(
-    `No scheduler led for ${seconds(gap.to - gap.from)} s. Your alert fired after ${seconds(ms - gap.from)} s, and ended after the takeover.`,
+    `The schedulers had no leader for ${seconds(gap.to - gap.from)} s. Your alert fired after ${seconds(ms - gap.from)} s and resolved after the takeover.`,
     gap.evidence,
   )
 }

@@ -27,13 +27,13 @@ export async function readByHand(context: GraderContext): Promise<Verdict> {
   if (stdout === '')
     return fail(
       'no-reading',
-      'There is no file ~/reading.txt on the workstation. Kill the leading scheduler, and save the metric of all schedulers there.',
+      '~/reading.txt does not exist on the workstation. Kill the active scheduler and save the metric from all schedulers to that file.',
     )
   const values = [...stdout.matchAll(SAMPLE)].map(([, value]) => value)
   if (values.includes('1'))
     return fail(
       'leader-in-reading',
-      'In ~/reading.txt, a scheduler reports that it leads. Kill the leader, and read the metric again at once.',
+      'In ~/reading.txt, one scheduler reports that it is the leader. Kill the leader and read the metric again immediately.',
     )
   if (values.length < LEAST_SAMPLES)
     return fail(
@@ -44,13 +44,12 @@ export async function readByHand(context: GraderContext): Promise<Verdict> {
   const gap = leaderlessPeriods(history, 'kube-scheduler').find(
     ({ from, to }) => from <= writtenMs && writtenMs <= to + WRITTEN_WITHIN_MS,
   )
-  if (gap)
-    return pass(`${values.length} schedulers answered, and each of them reported 0.`, gap.evidence)
+  if (gap) return pass(`${values.length} schedulers responded, and each reported 0.`, gap.evidence)
   return (
     unobservable(context, ['leases', 'processes']) ??
     fail(
       'not-in-a-failover',
-      'A scheduler was leading when ~/reading.txt was written. Kill the leader, and read the metric again at once.',
+      'The schedulers had a leader when ~/reading.txt was written. Kill the leader and read the metric again immediately.',
     )
   )
 }

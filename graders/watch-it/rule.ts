@@ -55,7 +55,7 @@ export async function ruleFitsRuns(context: GraderContext): Promise<Verdict> {
     if (verdict.status !== 'pass') return verdict
   }
   return pass(
-    `The alert fired in the failover, in which no scheduler led for ${gapOf('failover')} s. It was silent at rest, and in the deployment with its gap of ${gapOf('deployment')} s.`,
+    `The alert fired during the failover, which left no leader for ${gapOf('failover')} s. It stayed silent at rest and during the deployment, where the gap was ${gapOf('deployment')} s.`,
   )
 }
 
@@ -66,15 +66,15 @@ function trials(): readonly Trial[] {
   const wrong: Record<RunName, Verdict> = {
     rest: fail(
       'fires-at-rest',
-      'Your alert fired in the run "rest", although one scheduler led all the time. It must be silent there.',
+      'Your alert fired in the "rest" run, although there was a leader throughout. It must stay silent in that run.',
     ),
     deployment: fail(
       'fires-in-deployment',
-      `Your alert fired in the run "deployment", in which the schedulers restarted and none led for at most ${gapOf('deployment')} s. It must be silent there.`,
+      `Your alert fired in the "deployment" run, where the schedulers restarted and had no leader for at most ${gapOf('deployment')} s. It must stay silent in that run.`,
     ),
     failover: fail(
       'wrong-in-failover',
-      `In the run "failover", no scheduler led for ${gapOf('failover')} s. Your alert must fire in that time, but it fired too early, too late or not at all.`,
+      `In the "failover" run, there was no leader for ${gapOf('failover')} s. Your alert must fire during that gap, but it fired too early, too late or not at all.`,
     ),
   }
   return [
@@ -86,7 +86,7 @@ function trials(): readonly Trial[] {
       ),
       wrong: fail(
         'fits-only-recording',
-        `Your alert is right for the recordings, but wrong if the run "${name}" happens later and on other nodes. Make it independent of the time and of node names.`,
+        `Your alert passes the recordings, but fails if the "${name}" run happens later and on other nodes. Make it independent of times and node names.`,
       ),
     })),
   ]
@@ -111,7 +111,7 @@ async function attempt({ query, signal }: GraderContext, trial: Trial): Promise<
   if (exitCode === 0) return pass('The alert behaved as expected.')
   const [, complaint] = stdout.replace(/\s+/g, ' ').split('FAILED:')
   if (complaint === undefined)
-    return error('promtool-failed', `promtool ended without a result: ${shortened(stdout)}`)
+    return error('promtool-failed', `promtool exited without a result: ${shortened(stdout)}`)
   // promtool prints `exp:` and `got:` only if it could evaluate the rule.
   return / exp: ?.* got: ?/.test(complaint)
     ? trial.wrong

@@ -3,10 +3,10 @@ import { shortenCertificates } from './set-up.ts'
 
 const RENEW = 'On each control plane node, run kubeadm certs renew all.'
 const RESTART =
-  "On one node after another, run crictl ps -q --name 'kube-scheduler|kube-controller-manager' | xargs crictl stop --timeout 5. The kubelet starts both again."
+  "On each node in turn, run crictl ps -q --name 'kube-scheduler|kube-controller-manager' | xargs crictl stop --timeout 5. The kubelet starts both again."
 const COPY = 'After you have renewed cp-1: scp cp-1:/etc/kubernetes/admin.conf ~/.kube/config'
 const START_OVER =
-  'Run lab reset. After the restart of a node, wait until its API server answers ok on /readyz before you continue with the next node.'
+  'Run lab reset. After restarting a node, wait for its API server to return ok on /readyz before you move on.'
 
 export const lab = defineLab({
   id: 'certificates-expire',
@@ -20,27 +20,29 @@ export const lab = defineLab({
   tasks: [
     {
       id: 'how-many',
-      title: 'How many certificates that kubeadm manages on cp-2 expire within a day?',
+      title: 'How many kubeadm-managed certificates on cp-2 expire within a day?',
       points: 1,
       kind: 'question',
       sameInEveryRun: true,
       hints: {
         'wrong-number': [
-          'The first table lists the certificates, and the second one their authorities. Compare the column RESIDUAL TIME.',
-          'The certificates inside kubeconfigs count too, but a file that is missing does not.',
+          'The first table lists the certificates, and the second lists their CAs. Check the RESIDUAL TIME column.',
+          'Certificates inside kubeconfigs count, but a missing file does not.',
         ],
-        '*': ['Run ssh cp-2 kubeadm certs check-expiration, and count the lines with a few hours.'],
+        '*': [
+          'Run ssh cp-2 kubeadm certs check-expiration and count the lines with only a few hours left.',
+        ],
       },
     },
     {
       id: 'renewed',
-      title: 'Renew the certificates of all three control plane nodes, for more than 30 days',
+      title: 'Renew the certificates on all three control plane nodes',
       points: 2,
       kind: 'do',
       hints: {
         'not-renewed': ['kubeadm certs --help lists what kubeadm can do with certificates.', RENEW],
         'node-left-out': [
-          'kubeadm changes only the files of the node on which it runs. Each node has certificates of its own.',
+          'Each node has its own certificates, and kubeadm only renews the local ones.',
           RENEW,
         ],
         'partly-renewed': [
@@ -48,7 +50,7 @@ export const lab = defineLab({
           'kubeadm certs renew all renews every one of them.',
         ],
         'wrong-certificate-served': [
-          'A server presents the file that its manifest names. Each node needs its own certificates, because they contain its address.',
+          'A server presents the certificate named in its manifest. Each node needs its own certificates, because they contain its address.',
           'If you have copied a certificate from another node, delete it and its key. Then create it again with kubeadm init phase certs NAME, or run lab reset.',
         ],
         '*': [RENEW],
@@ -61,7 +63,7 @@ export const lab = defineLab({
       kind: 'do',
       hints: {
         'old-kubeconfig': [
-          '~/.kube/config is a copy of admin.conf, and contains a certificate. kubeadm does not know about this copy.',
+          '~/.kube/config is a copy of admin.conf with an embedded certificate. kubeadm does not know about this copy.',
           COPY,
         ],
         '*': [COPY],
@@ -80,10 +82,10 @@ export const lab = defineLab({
           RESTART,
         ],
         'component-down': [
-          'Is its manifest in /etc/kubernetes/manifests? If so, crictl ps -a and crictl logs ID on that node show why it does not run.',
+          'Is its manifest in /etc/kubernetes/manifests? If so, crictl ps -a and crictl logs ID on that node show why it is not running.',
         ],
         'old-certificate-in-use': [
-          'Did you restart the components of that node before you renewed its certificates? Is a kubectl with the old kubeconfig still running?',
+          'Did you restart the components on that node before you renewed its certificates? Is a kubectl with the old kubeconfig still running?',
           RESTART,
         ],
         '*': [RESTART],
@@ -103,10 +105,10 @@ export const lab = defineLab({
           START_OVER,
         ],
         'writes-stopped': [
-          'lab evidence --kind api shows when writes failed, and lab evidence --kind process shows what stopped before.',
+          'lab evidence --kind api shows when writes failed, and lab evidence --kind process shows what stopped just before that.',
           START_OVER,
         ],
-        '*': ['Restart the components of only one node at a time.'],
+        '*': ['Restart components on only one node at a time.'],
       },
     },
   ],

@@ -3,9 +3,9 @@ import { playGames } from './game.ts'
 import { FULL_MINUTES, INSTRUCTOR_FAULTS, TASK_POINTS } from './limits.ts'
 import { setup } from './setup.ts'
 
-const AGAIN = 'When this game is over, repair what is still broken, and run lab start again.'
+const AGAIN = 'When this game is over, fix whatever is still broken and run lab start again.'
 const SERVERS =
-  'In /etc/haproxy/haproxy.cfg, the backend kube-apiservers needs a line for each of cp-1, cp-2 and cp-3, on both balancers. Then run systemctl reload haproxy on both.'
+  'In /etc/haproxy/haproxy.cfg, the kube-apiservers backend needs a line for each of cp-1, cp-2 and cp-3, on both load balancers. Then run systemctl reload haproxy on both.'
 const STANDBY =
   'Copy /etc/haproxy/haproxy.cfg from lb-1 to lb-2. On lb-2, run systemctl reload haproxy and systemctl enable --now keepalived.'
 const SPREAD =
@@ -16,22 +16,22 @@ const REPLACE =
 /** The hints for verdicts that every task can have. */
 const GAME = {
   playing: [
-    'The game is running. Watch the map, and repair what stays broken before the next fault comes.',
-    'lab evidence --kind note shows what has happened. A machine without power needs lab power-on NODE.',
+    'The game is running. Watch the map, and fix anything that stays broken before the next fault arrives.',
+    'lab evidence --kind note shows what has happened. Bring a powered-off node back with lab power-on NODE.',
     `A member that has lost its data must be replaced. ${REPLACE}`,
   ],
   'ended-early': [
-    'The game ended because acknowledged orders had disappeared. The hints of the last task explain why.',
+    'The game ended because acknowledged orders had disappeared. The hints for the last task explain why.',
     AGAIN,
   ],
   'too-few-faults': [
-    `With the word instructor, the lab injects no faults itself. The game counts only if an instructor of your class injects at least ${INSTRUCTOR_FAULTS}.`,
-    'To play alone, run lab start without that word.',
+    `In instructor mode, the lab injects no faults itself. The game counts only if your instructor injects at least ${INSTRUCTOR_FAULTS}.`,
+    'To play alone, run lab start with no arguments.',
   ],
 }
 const BALANCER_LOST = [
-  'The endpoint and the site share one address. Which machine takes that address over, and can it do everything that the first one did?',
-  'Compare the two balancers: systemctl status keepalived, and /etc/haproxy/haproxy.cfg.',
+  'The API and the application share one virtual IP. Which host takes it over, and can that host do everything the first one did?',
+  'Compare the two load balancers: check systemctl status keepalived and /etc/haproxy/haproxy.cfg.',
   `${STANDBY} ${AGAIN}`,
 ]
 
@@ -52,74 +52,74 @@ export const lab = defineLab({
   tasks: [
     {
       id: 'writes',
-      title: 'Keep the downtime of writes within its budget',
+      title: 'Keep write downtime within budget',
       points: TASK_POINTS,
       kind: 'do',
       hints: {
         ...GAME,
         'not-started': [
-          'Follow a write from kubectl to etcd. Which part on its way has no working spare?',
-          'Read /etc/haproxy/haproxy.cfg on both balancers, and check where keepalived runs.',
+          'Follow a write from kubectl to etcd. Which hop is a single point of failure?',
+          'Read /etc/haproxy/haproxy.cfg on both load balancers, and check where keepalived runs.',
           `${SERVERS} ${STANDBY} Then run lab start.`,
         ],
         'balancer-lost': BALANCER_LOST,
         'control-plane-lost': [
-          'etcd kept its quorum, so other API servers could have taken the writes. Did the balancer send any to them?',
-          'Read the backend kube-apiservers in /etc/haproxy/haproxy.cfg, on both balancers.',
+          'etcd kept its quorum, so other API servers could have taken the writes. Did the load balancer send any to them?',
+          'Read the kube-apiservers backend in /etc/haproxy/haproxy.cfg, on both load balancers.',
           `${SERVERS} ${AGAIN}`,
         ],
         'quorum-lost': [
-          'Two etcd members were missing at the same time. Was one of them still broken from an earlier fault?',
-          'Power on a control plane node as soon as you can. A member that has lost its data does not return by itself: replace it before the next fault.',
+          'Two etcd members were down at the same time. Was one of them still broken from an earlier fault?',
+          'Power on a control plane node as soon as you can. A member that has lost its data will not recover by itself, so replace it before the next fault.',
           `${REPLACE} ${AGAIN}`,
         ],
         '*': [
-          'On the timeline, find the longest red part of the lane "writes via lb", and what happened just before it. Your own changes during the game count, too.',
+          'On the timeline, find the longest red stretch in the "writes via lb" lane and see what happened just before it. Your own changes during the game also count.',
           `${SERVERS} ${STANDBY}`,
         ],
       },
     },
     {
       id: 'application',
-      title: 'Keep the downtime of the application within its budget',
+      title: 'Keep application downtime within budget',
       points: TASK_POINTS,
       kind: 'do',
       hints: {
         ...GAME,
         'not-started': [
-          'Follow a request from http://lb/ to a Pod. Which part on its way has no working spare?',
-          'Look at kubectl get pods -o wide, at the Service web, and at the frontend web on both balancers.',
+          'Follow a request from http://lb/ to a Pod. Which hop is a single point of failure?',
+          'Look at kubectl get pods -o wide, the web Service, and the web frontend on both load balancers.',
           `${SPREAD} ${STANDBY} Then run lab start.`,
         ],
         'balancer-lost': BALANCER_LOST,
         'worker-lost': [
-          'Did the other worker run a ready Pod of web? Did it send requests to the Pods on the lost worker?',
-          'The cluster needs about 50 s to notice a lost worker. The balancer needs about a second, but that helps only if each worker answers from its own Pods.',
+          'Did the other worker have a ready web Pod? Did it send requests to the Pods on the lost worker?',
+          'The cluster takes about 50 s to detect a lost worker. The load balancer takes about a second, but that helps only if each worker serves requests from its own Pods.',
           `${SPREAD} ${AGAIN}`,
         ],
         'answered-by-others': [
-          'The answers must come from Pods of the application. An error page with the status 200 does not help its users.',
-          `Let the balancers forward to the workers again. ${AGAIN}`,
+          'Responses must come from application Pods. An error page with status 200 does not help users.',
+          `Point the load balancers at the workers again. ${AGAIN}`,
         ],
         '*': [
-          'On the timeline, find the longest red part of the lane of web, and what happened just before it. Your own changes during the game count, too.',
+          'On the timeline, find the longest red stretch in the web lane and see what happened just before it. Your own changes during the game also count.',
           `${SPREAD} ${STANDBY}`,
         ],
       },
     },
     {
       id: 'nothing-lost',
-      title: 'Lose no acknowledged write',
+      title: 'Lose no acknowledged writes',
       points: TASK_POINTS,
       kind: 'do',
       hints: {
         ...GAME,
         'not-started': [
-          'One etcd member will lose its data. Write down the commands for its repair before you start.',
+          'One etcd member will lose its data. Write down the commands to replace it before you start.',
           `${REPLACE} Run lab start when you have these commands ready.`,
         ],
         'member-silent': [
-          'The orders are read from all three members, so each of them must be running and have a vote.',
+          'The orders are read from all three members, so each must be running and able to vote.',
           'Power on every control plane node. etcdctl member list -w table shows whether a member is still a learner.',
           REPLACE,
         ],
@@ -129,10 +129,12 @@ export const lab = defineLab({
           `${REPLACE} ${AGAIN}`,
         ],
         'nothing-written': [
-          'The orders are ConfigMaps in the namespace orders. Does it exist, and does it accept new ConfigMaps?',
+          'The orders are ConfigMaps in the orders namespace. Does it exist, and does it accept new ConfigMaps?',
           `Run kubectl create namespace orders. ${AGAIN}`,
         ],
-        '*': [`Replace a member that has lost its data, and restore no snapshot. ${REPLACE}`],
+        '*': [
+          `Replace a member that has lost its data instead of restoring a snapshot. ${REPLACE}`,
+        ],
       },
     },
   ],

@@ -4,10 +4,10 @@ import { noteVersions, TARGET } from './versions.ts'
 const INSTALL_KUBEADM = `apt-mark unhold kubeadm && apt-get install -y kubeadm='${TARGET}-*' && apt-mark hold kubeadm`
 const IGNORE = '--ignore-preflight-errors=SystemVerification'
 const APPLY = `On cp-1: ${INSTALL_KUBEADM} && kubeadm upgrade apply v${TARGET} ${IGNORE}`
-const UPGRADE_NODE = `On cp-2, and on cp-3 when that has finished: ${INSTALL_KUBEADM} && kubeadm upgrade node ${IGNORE}`
+const UPGRADE_NODE = `On cp-2, then on cp-3 once cp-2 has finished: ${INSTALL_KUBEADM} && kubeadm upgrade node ${IGNORE}`
 const KUBELET = `Run kubectl drain NODE --ignore-daemonsets. On the node: apt-mark unhold kubelet && apt-get install -y kubelet='${TARGET}-*' && systemctl restart kubelet. Then run kubectl uncordon NODE.`
 const NEXT =
-  'A kubelet may not be newer than any API server that it uses. The kubelet of a control plane node uses the one on its own node: lab answer next-kubelet "Only that of cp-1"'
+  'A kubelet must not be newer than any API server it uses. On a control plane node, it uses only the local one: lab answer next-kubelet "Only that of cp-1"'
 
 /** Hints for a task that is decided when the other tasks are done. */
 const LATER = ['Continue with the other tasks. This one is decided when every node is upgraded.']
@@ -26,14 +26,14 @@ export const lab = defineLab({
   tasks: [
     {
       id: 'writes-continued',
-      title: 'Upgrade every node without a pause in writes longer than 10 s',
+      title: 'Upgrade every node without pausing writes for more than 10 s',
       points: 2,
       kind: 'do',
       hints: {
         'not-done-yet': LATER,
         'writes-stopped': [
-          'Writes need two of the three etcd members, and an API server. Were two nodes busy at the same time?',
-          'lab evidence --kind api shows when writes failed, and lab evidence --kind process shows what stopped before.',
+          'Writes need two of the three etcd members, and an API server. Did you upgrade two nodes at the same time?',
+          'lab evidence --kind api shows when writes failed, and lab evidence --kind process shows what stopped just before that.',
           'Run lab reset. Then let kubeadm finish on each node before you start it on the next.',
         ],
         '*': ['Let kubeadm finish on each node before you start it on the next.'],
@@ -46,13 +46,13 @@ export const lab = defineLab({
       kind: 'do',
       hints: {
         'not-upgraded': [
-          'kubeadm cannot install a minor version that is newer than its own. Install the new kubeadm first.',
-          'kubeadm upgrade plan checks the cluster, and prints the command that upgrades it.',
+          'kubeadm cannot upgrade to a minor version newer than its own. Install the new kubeadm first.',
+          'kubeadm upgrade plan checks the cluster and prints the upgrade command.',
           APPLY,
         ],
         'old-configuration': [
-          'kubeadm stores the version of the cluster in the ConfigMap kubeadm-config. Other nodes read it there.',
-          'A new image in a manifest changes neither that ConfigMap nor the flags, certificates and addons.',
+          'kubeadm stores the cluster version in the kubeadm-config ConfigMap. Other nodes read it from there.',
+          'Changing the image in a manifest does not update that ConfigMap, the flags, the certificates or the add-ons.',
           APPLY,
         ],
         '*': [APPLY],
@@ -60,7 +60,7 @@ export const lab = defineLab({
     },
     {
       id: 'next-kubelet',
-      title: 'Only the control plane of cp-1 is upgraded. Which kubelets may be upgraded now?',
+      title: 'Only cp-1 has the new control plane. Which kubelets can be upgraded now?',
       points: 1,
       kind: 'question',
       choices: ['Only that of cp-1', 'Those of cp-1 and the workers', 'All of them'],
@@ -89,7 +89,7 @@ export const lab = defineLab({
         ],
         'old-addons': [
           'kubeadm upgrades kube-proxy and CoreDNS when it finishes on the last control plane node.',
-          'If kubeadm has ended, run kubeadm upgrade node again on that node.',
+          'If kubeadm has already exited, run kubeadm upgrade node again on that node.',
         ],
         together: [
           'kubeadm restarts etcd on each node. With two members down, the third has no quorum.',
@@ -105,18 +105,18 @@ export const lab = defineLab({
       kind: 'do',
       hints: {
         'old-kubelet': [
-          'kubeadm does not install the kubelet. It is a package of its own.',
-          'kubectl get nodes shows the version that runs. A new package has no effect until the kubelet restarts.',
+          'kubeadm does not install the kubelet. That is a separate package.',
+          'kubectl get nodes shows the running version. A new package has no effect until the kubelet restarts.',
           KUBELET,
         ],
         'kubelet-too-new': [
-          'A new kubelet may use fields that an old API server does not know.',
-          'The kubelet of a worker uses the load balancer, so it has to wait for all three API servers.',
+          'A new kubelet might use fields that an old API server does not know.',
+          'Worker kubelets use the load balancer, so they have to wait for all three API servers.',
           'Run lab reset. Then upgrade the control plane on all three nodes before the kubelets.',
         ],
         'not-in-service': [
           'A node stays unschedulable after a drain.',
-          'kubectl get nodes shows which node is not Ready, or has SchedulingDisabled.',
+          'kubectl get nodes shows which node is NotReady or SchedulingDisabled.',
           'kubectl uncordon NODE',
         ],
         '*': [KUBELET],
@@ -130,8 +130,8 @@ export const lab = defineLab({
       hints: {
         'not-done-yet': [KUBELET],
         'not-drained': [
-          'Kubernetes does not support a new minor version of the kubelet under running Pods.',
-          'kubectl cordon only keeps new Pods away. kubectl drain also evicts those that are there.',
+          'Kubernetes does not support upgrading a kubelet to a new minor version while it is running Pods.',
+          'kubectl cordon only keeps new Pods away. kubectl drain also evicts the existing ones.',
           'Run lab reset. Then run kubectl drain NODE --ignore-daemonsets before you restart a kubelet.',
         ],
         '*': [KUBELET],

@@ -18,18 +18,18 @@ const ETCD_TASK: TaskSpec = {
   kind: 'do',
   hints: {
     'not-running': [
-      'etcd is a static Pod here, so the kubelet must run. Does systemctl status kubelet on that host say so?',
-      'A kubelet without a cluster needs the drop-in of the lesson, then systemctl daemon-reload and systemctl restart kubelet.',
+      'etcd is a static Pod here, so the kubelet must be running. Check systemctl status kubelet on that host.',
+      'A standalone kubelet needs the drop-in from the lesson, followed by systemctl daemon-reload and systemctl restart kubelet.',
       'kubeadm init phase etcd local --config /root/etcd.yaml writes the manifest. If etcd exits, crictl ps -a and crictl logs show why.',
     ],
     'separate-clusters': [
-      'By default, kubeadm lists only the host itself in initial-cluster, so each member starts a cluster of its own.',
+      'By default, kubeadm lists only the local host in initial-cluster, so each member starts its own cluster.',
       'Set initial-cluster to all three members in each configuration. etcd reads it only while its data directory is empty.',
       WIPE,
     ],
     'no-answer': [
-      'The members accept each other only if one authority has signed all their certificates. Compare sha256sum /etc/kubernetes/pki/etcd/ca.crt on the three hosts.',
-      'Create the authority once, on etcd-1, and sign the certificates of all hosts there. Leave its key on etcd-1: the lab signs its own certificate with it.',
+      'The members trust each other only if the same CA signed all their certificates. Compare sha256sum /etc/kubernetes/pki/etcd/ca.crt on the three hosts.',
+      'Create the CA once, on etcd-1, and sign the certificates for all hosts there. Leave its key on etcd-1, because the lab signs its own certificate with it.',
       WIPE,
     ],
     '*': ['crictl ps -a and crictl logs on a host show what its etcd is doing.'],
@@ -56,12 +56,12 @@ export const lab = defineLab({
       hints: {
         ...INIT_TASK.hints,
         'stacked-etcd': [
-          'kubeadm starts an etcd of its own unless its configuration has etcd.external. There is no flag for that.',
+          'kubeadm runs its own etcd unless its configuration has etcd.external. There is no flag for that.',
           START_AGAIN,
         ],
         'etcd-hosts-missing': [
-          'An API server connects only to the endpoints in its configuration. It does not learn the others from etcd.',
-          'kubeadm reset leaves an external etcd as it is. Empty it with etcdctl del --prefix /registry before the next kubeadm init.',
+          'An API server connects only to the endpoints in its configuration. It does not discover the other members.',
+          'kubeadm reset does not touch external etcd. Wipe it with etcdctl del --prefix /registry before the next kubeadm init.',
           START_AGAIN,
         ],
       },

@@ -35,28 +35,28 @@ export const lab = defineLab({
   tasks: [
     {
       id: 'read-by-hand',
-      title: 'Read the metric of the schedulers while none of them leads',
+      title: 'Read the leader election metric while no scheduler is the leader',
       points: 1,
       kind: 'do',
       hints: {
         'no-reading': [
-          'Prepare the command that reads the metric first. After the kill, you have about 13 s.',
-          'Add | tee ~/reading.txt to that command, and run it right after you have killed the leading scheduler.',
+          'Have the command ready before you kill the leader. You then have about 13 s.',
+          'Add | tee ~/reading.txt to that command and run it right after you kill the active scheduler.',
           READ_IN_THE_GAP,
         ],
         'metric-missing': [
           'Look at the file: cat ~/reading.txt',
-          'A scheduler answers on 127.0.0.1:10259 of its own node, over HTTPS, and only to a client with a token.',
+          'Each scheduler serves HTTPS on 127.0.0.1:10259 on its own node, and requires a token.',
           READ_IN_THE_GAP,
         ],
         'leader-in-reading': [
-          'The value 1 means that this scheduler was leading.',
-          'Kill the scheduler that the lease names, not a standby, and read the metric within 13 s.',
+          'A value of 1 means that this scheduler was the leader.',
+          'Kill the Lease holder, not a standby, and read the metric within 13 s.',
           READ_IN_THE_GAP,
         ],
         'not-in-a-failover': [
-          'A standby reports 0 at any time. The task is to see that no scheduler reports 1.',
-          'Kill the leading scheduler, and read the metric on all three nodes within 13 s.',
+          'Standbys always report 0. You need a reading in which no scheduler reports 1.',
+          'Kill the active scheduler and read the metric on all three nodes within 13 s.',
           READ_IN_THE_GAP,
         ],
         '*': [READ_IN_THE_GAP],
@@ -64,53 +64,53 @@ export const lab = defineLab({
     },
     {
       id: 'etcd-leader',
-      title: 'Ask Prometheus: on which node does etcd have its leader?',
+      title: 'Query Prometheus: which node runs the etcd leader?',
       points: 1,
       kind: 'question',
       hints: {
         'not-the-leader': [
-          'etcd_server_has_leader says whether a member knows a leader. Another metric says whether it is the leader.',
+          'etcd_server_has_leader only shows that a member can see a leader. A different metric shows which member is the leader.',
           "promtool query instant http://lb-1:9090 'etcd_server_is_leader == 1'",
         ],
         '*': [
-          'Look for the member whose metric etcd_server_is_leader is 1. The label instance names its node.',
+          'Find the member that reports 1 for etcd_server_is_leader. The instance label names its node.',
           "Run promtool query instant http://lb-1:9090 'etcd_server_is_leader == 1', then lab answer etcd-leader NODE",
         ],
       },
     },
     {
       id: 'write-rule',
-      title: 'Write an alert that fires in a failover, but not in a deployment and not at rest',
+      title: 'Write an alert that fires during a failover, but not during a deployment or at rest',
       points: 3,
       kind: 'do',
       hints: {
         'no-rule': [
           `The file ~/no-leader.yml needs a rule with the line alert: ${ALERT}`,
-          'For the form of a rule file, see: ssh lb-1 cat /etc/prometheus/rules/control-plane.yml',
+          'For an example rule file, see: ssh lb-1 cat /etc/prometheus/rules/control-plane.yml',
         ],
         'rule-invalid': [
-          'promtool check rules ~/no-leader.yml shows the whole message.',
-          'The keys alert, expr and for must begin in the same column. A duration needs a unit, as in 30s.',
+          'promtool check rules ~/no-leader.yml shows the full error.',
+          'The keys alert, expr and for must have the same indentation. A duration needs a unit, as in 30s.',
           GOOD_RULE,
         ],
         'fires-at-rest': [
-          'At rest, two of the three schedulers report 0, because they are standbys.',
-          'Alert on the sum of all schedulers. The rule NoControllerManagerLeads on lb-1 shows how.',
+          'At rest, two of the three schedulers report 0 because they are standbys.',
+          'Alert on the sum across all schedulers. The NoControllerManagerLeads rule on lb-1 shows how.',
           GOOD_RULE,
         ],
         'fires-in-deployment': [
-          'In a deployment, each scheduler restarts, and no scheduler leads for a few seconds. See ~/runs/deployment.yml.',
-          'With for, the alert fires only if its condition holds for that long. A clean handover takes up to 5 s, and a failover at least 13 s.',
+          'During the deployment, each scheduler restarts and there is no leader for a few seconds. See ~/runs/deployment.yml.',
+          'A for clause delays firing until the condition has held for that long. A clean handover takes up to 5 s, and a failover at least 13 s.',
           GOOD_RULE,
         ],
         'wrong-in-failover': [
-          'Look at the samples in ~/runs/failover.yml. Does your expression have a result while no scheduler leads, and for long enough?',
-          'The controller managers have the same metric, so select job="scheduler". The time after for must be shorter than 13 s.',
+          'Look at the samples in ~/runs/failover.yml. Does your expression return a result while there is no leader, and for long enough?',
+          'The controller managers expose the same metric, so filter on job="scheduler". The for duration must be shorter than 13 s.',
           GOOD_RULE,
         ],
         'fits-only-recording': [
-          'The next failover will come at another time, and on another node.',
-          'Use neither time() nor the label instance. Ask how many schedulers lead, and for how long.',
+          'The next failover will happen at a different time and on a different node.',
+          'Do not use time() or the instance label. Check how many leaders there are, and for how long.',
           GOOD_RULE,
         ],
         '*': ['promtool test rules ~/runs/*.yml tests your rule.', GOOD_RULE],
@@ -118,29 +118,29 @@ export const lab = defineLab({
     },
     {
       id: 'see-it-fire',
-      title: 'Load your rule into Prometheus, and make the alert fire and end',
+      title: 'Load your rule into Prometheus, then watch the alert fire and resolve',
       points: 2,
       kind: 'do',
       hints: {
         'not-loaded': [
-          'Prometheus reads the files /etc/prometheus/rules/*.yml on lb-1, but only when it starts or reloads.',
+          'Prometheus reads /etc/prometheus/rules/*.yml on lb-1, but only when it starts or reloads.',
           LOAD_RULE,
         ],
         'not-fired-yet': [
-          'Only a failover after you have loaded the rule counts. Use SIGKILL: after SIGTERM, a good rule stays silent.',
-          'Prometheus needs a few seconds to notice a failover. If it ended before the alert fired, shorten for to 8s or less, and load the rule again.',
+          'Only a failover after you load the rule counts. Use SIGKILL: after SIGTERM, a good rule stays silent.',
+          'Prometheus needs a few seconds to detect a failover. If yours ended before the alert fired, set the for duration to 8s or less and load the rule again.',
           KILL_LEADER,
         ],
         'fired-before': [
-          'Does the rule on lb-1 pass the three recorded runs? Correct it first.',
-          `Load it again, wait ten seconds, and then kill the leading scheduler. To load it: ${LOAD_RULE}`,
+          'Does the rule on lb-1 pass the three recorded runs? If not, fix it first.',
+          `Load it again, wait ten seconds, and then kill the active scheduler. To load it: ${LOAD_RULE}`,
         ],
         'still-firing': [
-          'The alert should end a few seconds after another scheduler has taken over.',
+          'The alert should resolve a few seconds after another scheduler takes over.',
           'kubectl -n kube-system get lease kube-scheduler shows whether that has happened.',
         ],
         'prometheus-down': [
-          'ssh lb-1 journalctl -u prometheus shows why it has stopped. It does not start with an invalid rule file.',
+          'ssh lb-1 journalctl -u prometheus shows why it stopped. It will not start with an invalid rule file.',
           'ssh lb-1 systemctl restart prometheus',
         ],
         '*': [LOAD_RULE, KILL_LEADER],

@@ -24,15 +24,15 @@ const survivesMachineLoss: Requirement = {
 }
 
 const NOT_RESTORABLE: Readonly<Record<string, string>> = {
-  none: 'There is no backup. etcd copies a wrong deletion to every member, so more members do not replace a backup.',
-  local: 'A backup that is kept in the cluster is lost together with the cluster.',
+  none: 'There is no backup. etcd replicates an accidental deletion to every member, so more members do not replace a backup.',
+  local: 'A backup stored in the cluster is lost along with it.',
   untested:
     'The backup has never been restored. You would learn during an outage whether it is complete, and whether the procedure works.',
 }
 
 const restorable: Requirement = {
   words:
-    'The cluster can be restored after a wrong deletion, or after all of its machines are lost.',
+    'The cluster can be restored after an accidental deletion, or after all of its machines are lost.',
   check({ backup }) {
     const reason = NOT_RESTORABLE[backup]
     if (reason === undefined) return null
@@ -46,9 +46,9 @@ const restorable: Requirement = {
 }
 
 const NO_ALERT: Readonly<Record<string, string>> = {
-  none: 'Nothing raises an alert. Running Pods keep serving while the control plane is down, so a failure can stay unnoticed until a second one stops the application.',
+  none: 'Nothing raises an alert. Running Pods keep serving while the control plane is down, so a failure can go unnoticed until a second one stops the application.',
   inside:
-    'Monitoring that runs only inside the cluster fails together with the cluster, so the worst outage raises no alert.',
+    'Monitoring that runs only inside the cluster goes down with it, so the worst outage raises no alert.',
 }
 
 const alerts: Requirement = {
@@ -62,7 +62,7 @@ const alerts: Requirement = {
 
 const NOT_RENEWED: Readonly<Record<string, string>> = {
   unplanned:
-    'The certificates of kubeadm are valid for one year. They were made on the same day, so all control plane nodes stop on the same day.',
+    'kubeadm certificates are valid for one year. They were issued on the same day, so all control plane nodes stop on the same day.',
   'ten-years':
     'Kubernetes cannot revoke a certificate. A stolen one would work for up to ten years, unless you replace the certificate authority.',
 }
@@ -77,13 +77,13 @@ const certificatesRenewed: Requirement = {
 }
 
 const NOT_PROTECTED: Readonly<Record<string, string>> = {
-  open: 'Any program that reaches port 2379 can read and change everything in the cluster. The permissions of Kubernetes do not apply there.',
+  open: 'Any process that can reach port 2379 can read and change everything in the cluster. Kubernetes permissions do not apply there.',
   firewall:
-    'A firewall checks addresses, not clients. Any program on a machine that it lets through can read and change everything in etcd.',
+    'A firewall checks addresses, not clients. Any process on an allowed machine can read and change everything in etcd.',
 }
 
 const etcdProtected: Requirement = {
-  words: 'etcd answers only clients that prove their identity.',
+  words: 'etcd accepts only authenticated clients.',
   check: ifSelfManaged((design) => {
     const reason = NOT_PROTECTED[design['etcd-access']]
     if (reason === undefined) return null

@@ -34,7 +34,7 @@ export const COMPANIES: Readonly<Record<CompanyId, Company>> = {
       means.plainNetwork,
       means.upgrades(
         14,
-        'Kubernetes is upgraded only during the yearly shutdown, which can be two months late. Restarts of single nodes are allowed at any time.',
+        'Kubernetes is upgraded only during the yearly shutdown, which can be two months late. Individual nodes can be restarted at any time.',
       ),
     ],
   },
@@ -51,7 +51,7 @@ export const COMPANIES: Readonly<Record<CompanyId, Company>> = {
       needs.changesReviewed,
     ],
     means: [
-      fact('A platform team that is on call day and night.'),
+      fact('A platform team that is on call around the clock.'),
       fact(
         'Two large data centres, and a few racks at a third site. All are less than 2 ms apart.',
       ),

@@ -78,7 +78,7 @@ const balancersDrift = ifSelfManaged(({ balancer, setup }) => {
   return {
     code: 'balancers-drift',
     reason:
-      'Two balancers that are configured from memory soon differ. The standby gets no traffic, so you find its mistake only when it takes over.',
+      'Two load balancers configured from memory soon drift apart. The standby gets no traffic, so you discover a misconfiguration only when it takes over.',
     choices: ['balancer', 'setup'],
     mistake: 'setup',
     lesson: 'api-server/balancer-pair',
@@ -91,7 +91,7 @@ const timersTooShort = ifSelfManaged(({ timers, workloads }) => {
   const worse = isShared ? ' Workloads on the same nodes make such delays more frequent.' : ''
   return {
     code: 'timers-too-short',
-    reason: `A leader exits if it cannot renew its Lease within 2 s. An election in etcd or a slow disk can take longer, so healthy leaders would exit.${worse}`,
+    reason: `A leader exits if it cannot renew its Lease within 2 s. An etcd election or a slow disk can take longer, so healthy leaders would exit.${worse}`,
     choices: isShared ? ['timers', 'workloads'] : ['timers'],
     mistake: 'timers',
     lesson: 'leader-election/broken-election',
@@ -106,7 +106,7 @@ const unlimitedWorkloads = ifSelfManaged(({ workloads, topology }) => {
       : 'the memory and the CPU that the API server needs'
   return {
     code: 'unlimited-workloads',
-    reason: `A Pod without limits can take ${taken}. The replicas of one Deployment can do that on all control plane nodes at once.`,
+    reason: `A Pod without limits can use up ${taken}. The replicas of one Deployment can do that on all control plane nodes at once.`,
     choices: ['topology', 'workloads'],
     mistake: 'workloads',
     lesson: 'nodes/losing-a-worker',
@@ -130,7 +130,7 @@ const failureHidden = ifSelfManaged((design) => {
   return {
     code: 'failure-hidden',
     reason:
-      'From outside, a cluster that has lost one member looks healthy. Without the metrics of each part, the first alert comes when the majority is lost.',
+      'From outside, a cluster that has lost one member looks healthy. Without component metrics, the first alert comes when the majority is lost.',
     choices: ['members', 'monitoring'],
     mistake: 'monitoring',
     lesson: 'production/watch-it',

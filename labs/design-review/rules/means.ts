@@ -3,11 +3,11 @@ import { ON_CERTIFICATES, type Requirement, ifSelfManaged } from './finding.ts'
 import { layoutOf } from './layout.ts'
 
 export const noOperators: Requirement = {
-  words: 'Four developers. None of them has time to operate servers, or is on call for them.',
+  words: 'Four developers. None of them has time to operate servers or be on call.',
   check: ifSelfManaged(() => ({
     code: 'no-operators',
     reason:
-      'A self-managed control plane needs people who upgrade it, replace members and restore etcd, also at night. This company has none.',
+      'A self-managed control plane needs people to upgrade it, replace members and restore etcd, even at night. This company has none.',
     choices: ['control-plane'],
     lesson: 'etcd/replace-a-member',
   })),
@@ -93,7 +93,7 @@ export function upgrades(months: number, words: string): Requirement {
       if (certificates !== 'upgrades' || months < CERTIFICATE_MONTHS) return null
       return {
         code: 'certificates-expire',
-        reason: `Upgrades are up to ${months} months apart, but the certificates of kubeadm expire after ${CERTIFICATE_MONTHS}.`,
+        reason: `Upgrades are up to ${months} months apart, but kubeadm certificates expire after ${CERTIFICATE_MONTHS}.`,
         choices: ['certificates'],
         ...ON_CERTIFICATES,
       }

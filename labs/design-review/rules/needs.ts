@@ -65,13 +65,14 @@ export const reserveInMaintenance: Requirement = {
 }
 
 export const quickFailover: Requirement = {
-  words: 'After a crash of the scheduler or the controller manager, another one acts within 30 s.',
+  words:
+    'After a crash of the scheduler or the controller manager, a standby takes over within 30 s.',
   check: ifSelfManaged(({ timers }) => {
     if (timers !== 'long') return null
     return {
       code: 'slow-failover',
       reason:
-        'A standby must act within 30 s, but it first waits until the Lease of 60 s has expired.',
+        'A standby must take over within 30 s, but it first waits for the 60 s Lease to expire.',
       choices: ['timers'],
       lesson: 'leader-election/failover-measured',
     }
@@ -115,13 +116,13 @@ function builtFromCode(words: string, reason: string): Requirement {
 }
 
 export const copiedQuickly = builtFromCode(
-  'Any developer can create an exact copy of the cluster for a test, with one command.',
-  'One command must create an exact copy of the cluster. Steps that are done by hand take hours, and their result differs each time.',
+  'Any developer can create an exact test copy of the cluster with one command.',
+  'One command must create an exact copy of the cluster. Manual steps take hours and give a different result each time.',
 )
 
 export const changesReviewed = builtFromCode(
-  'Auditors can see every change to the machines, and that exactly this change was approved.',
-  'Auditors must see that what was approved is what was done. Steps that are typed by hand can differ from what was approved.',
+  'Auditors can see every change to the machines and verify that it matches what was approved.',
+  'Auditors must be able to verify each change, but commands typed by hand can differ from what was approved.',
 )
 
 export const isolatedControlPlane: Requirement = {

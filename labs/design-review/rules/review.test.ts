@@ -134,7 +134,7 @@ test.each<[CompanyId, string, ChoiceId, RegExp]>([
   ['factory', 'certificates=upgrades', 'certificates', /upgrades renew/],
   ['factory', 'certificates=unplanned', 'certificates', /fail on the same afternoon/],
   ['factory', 'certificates=ten-years', 'certificates', /cannot revoke/],
-  ['payments', '', 'certificates', /^title: Certificates/m],
+  ['payments', '', 'certificates', /^title: Renewing certificates/m],
   ['payments', 'workloads=limited', 'workloads', /cluster's keys/],
   ['factory', '', 'workloads', /cluster's keys/],
   ['factory', 'monitoring=outside', 'monitoring', /What to alert on/],

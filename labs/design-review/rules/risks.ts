@@ -8,7 +8,7 @@ const RISKS: readonly (Omit<Remark, 'choices'> & { readonly of: Draft })[] = [
   {
     of: { 'control-plane': 'provider' },
     reason:
-      'The provider does not make your applications highly available. Replicas, their spread over zones and disruption budgets are still your work.',
+      'The provider does not make your applications highly available. Replicas, their spread over zones and disruption budgets are still your job.',
     lesson: 'nodes/spread',
   },
   {
@@ -20,7 +20,7 @@ const RISKS: readonly (Omit<Remark, 'choices'> & { readonly of: Draft })[] = [
   {
     of: { 'control-plane': 'provider', monitoring: 'outside' },
     reason:
-      'Checks from outside show an outage, but not what leads to it, such as a lost worker or Pods that stay Pending.',
+      'External checks show an outage, but not its warning signs, such as a lost worker or Pods that stay Pending.',
     lesson: 'production/watch-it',
   },
   {
@@ -47,7 +47,7 @@ const RISKS: readonly (Omit<Remark, 'choices'> & { readonly of: Draft })[] = [
   {
     of: { setup: 'runbook' },
     reason:
-      'Machines that are changed by hand come to differ from each other and from the runbook. Compare them regularly.',
+      'Machines configured by hand drift away from each other and from the runbook. Compare them regularly.',
     ...ON_CODE,
   },
   {
@@ -59,7 +59,7 @@ const RISKS: readonly (Omit<Remark, 'choices'> & { readonly of: Draft })[] = [
   {
     of: { 'etcd-access': 'tls' },
     reason:
-      'One stolen client certificate opens etcd from anywhere in the network. A firewall would cost little.',
+      'One stolen client certificate gives access to etcd from anywhere on the network. A firewall would cost little.',
     lesson: 'etcd/quorum',
   },
   {

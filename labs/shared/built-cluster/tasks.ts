@@ -20,7 +20,7 @@ const AS_CONTROL_PLANE =
 
 export const BALANCER_TASK: TaskSpec = {
   id: 'balancer',
-  title: 'Let HAProxy forward lb:6443 to the three machines',
+  title: 'Configure HAProxy to forward lb:6443 to the three control plane nodes',
   points: 1,
   kind: 'do',
   hints: {
@@ -40,7 +40,7 @@ export const BALANCER_TASK: TaskSpec = {
 
 export const INIT_TASK: TaskSpec = {
   id: 'init',
-  title: 'Create the cluster, with lb:6443 as its endpoint',
+  title: 'Create the cluster with lb:6443 as its endpoint',
   points: 2,
   kind: 'do',
   hints: {
@@ -69,13 +69,13 @@ export const INIT_TASK: TaskSpec = {
 export const JOIN_TASKS: readonly TaskSpec[] = [
   {
     id: 'control-planes',
-    title: 'Join the other two machines to the control plane',
+    title: 'Join the other two nodes to the control plane',
     points: 2,
     kind: 'do',
     hints: {
       'not-joined': [JOIN_COMMAND, NEW_KEY, AS_CONTROL_PLANE],
       'certificates-gone': [
-        'The Secret kubeadm-certs exists only after --upload-certs, and only for two hours.',
+        'The kubeadm-certs Secret exists only after --upload-certs, and only for two hours.',
         NEW_KEY,
         'On the new node, run kubeadm reset -f, then the join command with the new key.',
       ],
@@ -92,7 +92,7 @@ export const JOIN_TASKS: readonly TaskSpec[] = [
   },
   {
     id: 'worker',
-    title: 'Join w-1 as a worker that reaches the API through the balancer',
+    title: 'Join w-1 as a worker that reaches the API through the load balancer',
     points: 1,
     kind: 'do',
     hints: {
@@ -106,7 +106,7 @@ export const JOIN_TASKS: readonly TaskSpec[] = [
   },
   {
     id: 'dns',
-    title: 'Run cluster DNS on two machines',
+    title: 'Run cluster DNS on two nodes',
     points: 1,
     kind: 'do',
     hints: {
@@ -127,7 +127,7 @@ export const JOIN_TASKS: readonly TaskSpec[] = [
   },
   {
     id: 'survives',
-    title: 'Keep accepting writes while each machine is lost in turn',
+    title: 'Keep accepting writes while each control plane node is lost in turn',
     points: 3,
     kind: 'do',
     hints: {
