@@ -30,8 +30,8 @@ function named(context: GraderContext): Promise<Verdict> {
   })
   return judgeAnswer(context, 'component', read, ({ said }) =>
     said === breakageOf(context).component
-      ? pass(`The leader election of ${said} was broken.`)
-      : fail('not-the-component', `The leader election of ${said} works.`),
+      ? pass(`Leader election was broken for ${said}.`)
+      : fail('not-the-component', `Leader election works for ${said}.`),
   )
 }
 
@@ -40,7 +40,7 @@ function explained(context: GraderContext): Promise<Verdict> {
   return judgeAnswer(context, 'cause', read, ({ said }) => {
     const { cause, component } = breakageOf(context)
     return said === cause
-      ? pass(`The election of ${component} was broken in this way: ${cause}.`)
-      : fail('not-the-cause', 'That cause would have left different traces.')
+      ? pass(`The ${component} election was broken. Root cause: ${cause}.`)
+      : fail('not-the-cause', 'That cause would produce different symptoms.')
   })
 }

@@ -24,7 +24,7 @@ function wanted(context: GraderContext): Verdict {
     if (first) return number(first.desiredHealthy, { of: 'Pods' })
     return (
       unobservable(context, ['pdbs']) ??
-      error('not-observed', 'The recorder has not seen the budget with which the lab starts.')
+      error('not-observed', 'The recorder has not seen the original budget.')
     )
   })
 }

@@ -69,7 +69,7 @@ async function workResumes(context: GraderContext): Promise<Verdict> {
     return found.status === 404
       ? fail(
           'deployment-missing',
-          'There is no Deployment named web in the namespace default. Run lab reset to get it back.',
+          'There is no web Deployment in the default namespace. Run lab reset to get it back.',
         )
       : unanswered(found)
   }
@@ -88,11 +88,11 @@ async function workResumes(context: GraderContext): Promise<Verdict> {
   return found.value.metadata.generation > 1
     ? fail(
         'scaled-while-acting',
-        'The Deployment named web was changed, but no scale-up was seen waiting for a controller manager. Scale it up while there is no leader.',
+        'The web Deployment was changed, but the lab saw no scale-up during a failover. Scale it up while there is no leader.',
       )
     : fail(
         'not-scaled',
-        'The Deployment named web has not been scaled since the lab became ready. Scale it up while no controller manager leads.',
+        'The web Deployment has not been scaled since the lab started. Scale it up while no controller manager is active.',
       )
 }
 
@@ -113,7 +113,7 @@ function waiting(context: GraderContext, evidence: readonly number[]): Verdict {
     unobservable(context, ['leases', 'pods']) ??
     fail(
       'waiting-for-takeover',
-      'You scaled web while no controller manager was leading. The API server accepted the change, but only the next leader creates the Pods. Wait for the Pods.',
+      'You scaled web while no controller manager was active. The API server accepted the change, but only the next leader creates the Pods. Wait for the Pods.',
       evidence,
     )
   )
@@ -128,7 +128,7 @@ function podsAfter(context: GraderContext, vacancy: Vacancy, seenMs: number): Ve
   if (early.length > 0) {
     return fail(
       'pods-came-early',
-      `${counted(early.length, 'Pod')} of web appeared before the next controller manager took over. Kill the leader and scale up again.`,
+      `${counted(early.length, 'web Pod')} appeared before the next controller manager took over. Kill the leader and scale up again.`,
       linesOf(early),
     )
   }
@@ -139,7 +139,7 @@ function podsAfter(context: GraderContext, vacancy: Vacancy, seenMs: number): Ve
   const first = made[0]
   if (first) {
     return pass(
-      `There was no leading controller manager for ${seconds(to - from)} s. You scaled web during that time, and ${agreed(made.length, 'its new Pod', `its ${made.length} new Pods`)} appeared ${seconds(first.firstSeenMs - to)} s after the takeover by ${next.holding.node}.`,
+      `There was no active controller manager for ${seconds(to - from)} s. You scaled web during that time, and ${agreed(made.length, 'its new Pod', `its ${made.length} new Pods`)} appeared ${seconds(first.firstSeenMs - to)} s after ${next.holding.node} took over.`,
       [...new Set([...evidence, ...linesOf(made)])],
     )
   }
@@ -149,7 +149,7 @@ function podsAfter(context: GraderContext, vacancy: Vacancy, seenMs: number): Ve
     ? waiting(context, evidence)
     : fail(
         'no-new-pods',
-        'Another controller manager leads now, but no new Pod of web has appeared. Kill the current leader, and scale web to a higher number.',
+        'Another controller manager has taken over, but no new web Pod has appeared. Kill the current leader and scale web to a higher replica count.',
         evidence,
       )
 }
@@ -176,7 +176,7 @@ function savedSeconds(context: GraderContext): Promise<Verdict> {
       const missing = kills.length === 0 ? 'SIGKILL' : 'SIGTERM'
       return fail(
         'not-measured-yet',
-        `When you answered, no failover of the scheduler after ${missing} had been measured.`,
+        `When you answered, no scheduler failover after ${missing} had been measured.`,
       )
     }
     for (const kill of kills) {
@@ -192,7 +192,7 @@ function savedSeconds(context: GraderContext): Promise<Verdict> {
     }
     return fail(
       'not-the-difference',
-      `The difference that was measured in this lab is more than ${TOLERANCE_SECONDS} s away from your answer.`,
+      `Your answer is more than ${TOLERANCE_SECONDS} s off the difference measured in this lab.`,
     )
   })
 }

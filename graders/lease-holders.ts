@@ -39,16 +39,16 @@ function holderNamed(context: GraderContext, task: string, lease: string): Promi
     if (!holder) {
       return (
         unobservable(context, ['leases']) ??
-        fail('nobody-held-it', `The lease ${lease} had no holder when you answered.`)
+        fail('nobody-held-it', `The ${lease} lease had no holder when you answered.`)
       )
     }
     if (isHolder(said, holder.identity)) {
       return pass(
-        `When you answered, the holder of the lease ${lease} was ${holder.identity}.`,
+        `When you answered, the ${lease} lease was held by ${holder.identity}.`,
         holder.evidence,
       )
     }
-    return fail('not-the-holder', `When you answered, the lease ${lease} had another holder.`)
+    return fail('not-the-holder', `When you answered, the ${lease} lease had a different holder.`)
   })
 }
 
@@ -65,6 +65,6 @@ function transitions(context: GraderContext): Promise<Verdict> {
       )
     return said === last.transitions
       ? pass(`When you answered, spec.leaseTransitions was ${last.transitions}.`, last.evidence)
-      : fail('not-the-count', 'When you answered, the lease showed another number.')
+      : fail('not-the-count', 'When you answered, the lease showed a different count.')
   })
 }

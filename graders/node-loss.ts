@@ -36,7 +36,7 @@ function ofSomeLoss(judgeLoss: (context: GraderContext, loss: Loss) => Verdict) 
         context.history,
         'no-worker-lost',
         (node) => node.startsWith('w-'),
-        'No worker has lost power yet. Power off one that runs Pods of web.',
+        'No worker has lost power yet. Power off one that runs web Pods.',
       )
     )
   }

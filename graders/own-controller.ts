@@ -24,14 +24,15 @@ export const grader = defineGrader({
 const WHAT: Readonly<Record<Round, string>> = {
   kill: 'The leader was killed',
   cut: 'The leader was cut off from the API',
-  freeze: 'The leader was frozen while one of its writes was on the way',
+  freeze: 'The leader was frozen while one of its writes was in flight',
 }
 
 /** Judges the last test that had one of the `wanted` rounds. All of them must have passed in that test. */
 function survived(wanted: readonly Round[]): TaskCheck {
   return judgeLastTest({
     sources: ['leases', 'processes'],
-    untested: () => fail('not-tested', 'Your program has not had this test yet. Run lab start.'),
+    untested: () =>
+      fail('not-tested', 'Your controller has not been through this test yet. Run lab start.'),
     // A test names its rounds with its strike. Until then, it may be about any task.
     concerns: ({ strikes: [strike] }) =>
       !strike || wanted.some((round) => String(strike.values.rounds).includes(round)),
@@ -46,7 +47,7 @@ function survived(wanted: readonly Round[]): TaskCheck {
       const rounds = listed(played.map(({ values }) => String(values.round)))
       return fail(
         'not-all',
-        `Your program has passed ${rounds}. This task needs one test with all rounds.`,
+        `Your controller passed ${rounds}. This task needs all three rounds in one test.`,
       )
     },
   })
@@ -55,11 +56,12 @@ function survived(wanted: readonly Round[]): TaskCheck {
 function judgeRound({ values, evidence }: Note): Verdict {
   const failed = (code: string, text: string) => fail(code, text, evidence)
   const { round, reached, twice, lost, refused, takeoverMs } = values as Findings & { round: Round }
-  const what = reached === 'no-work' ? `The round ${round} had not made its fault yet` : WHAT[round]
+  const what =
+    reached === 'no-work' ? `The ${round} round had not injected its fault yet` : WHAT[round]
   if (reached === 'no-lease')
     return failed(
       'no-lease',
-      'Orders were booked, but their writer is not the holderIdentity of the Lease. Use $IDENTITY for both.',
+      "Orders were booked, but their writer does not match the Lease's holderIdentity. Use $IDENTITY for both.",
     )
   if (twice > 0)
     return failed(
@@ -69,19 +71,19 @@ function judgeRound({ values, evidence }: Note): Verdict {
   if (lost > 0 && reached !== 'no-work')
     return failed(
       'work-lost',
-      `${what}, and work was lost, because an order waited for ${PATIENCE_SECONDS} s.`,
+      `${what}, and work was lost because an order waited ${PATIENCE_SECONDS} s.`,
     )
   if (reached === 'no-work')
     return failed(
       'no-work',
-      'Your program must run in both Pods and book one order each second, but did not. See kubectl logs -l app=controller.',
+      'Your controller must run in both Pods and book one order per second, but it did not. See kubectl logs -l app=controller.',
     )
   if (reached === 'no-takeover')
     return failed('no-takeover', `${what}, and no other process took over.`)
   const fenced =
-    refused > 0 ? ` The ledger refused ${counted(refused, 'write')} with an old token.` : ''
+    refused > 0 ? ` The ledger rejected ${counted(refused, 'write')} with a stale token.` : ''
   return pass(
-    `${what}, and a new one worked after ${seconds(takeoverMs)} s. No order was lost or booked twice.${fenced}`,
+    `${what}, and a new one took over after ${seconds(takeoverMs)} s. No order was lost or booked twice.${fenced}`,
     evidence,
   )
 }

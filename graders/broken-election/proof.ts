@@ -37,7 +37,7 @@ export function proofOf(context: GraderContext, settled: readonly Settled[]): Ve
         `etcd lost its leader on ${lost.node} ${seconds(since)} s ago, and no lease has moved so far. Wait until ${CALM_MS / 1000} s have passed.`,
         lost.evidence,
       )
-    : pass(`etcd lost its leader on ${lost.node}, and no lease changed its holder.`, lost.evidence)
+    : pass(`etcd lost its leader on ${lost.node}, and no lease changed hands.`, lost.evidence)
 }
 
 /**
@@ -63,7 +63,7 @@ function afterTheFact(
   return gaveUp
     ? fail(
         'lease-moved',
-        `etcd lost its leader on ${lost.node}, and ${seconds((gaveUp.exitMs ?? 0) - lostMs)} s later ${component} on ${gaveUp.node} gave up and exited. Check the election timers of ${component}: it must keep its lease while etcd elects a leader.`,
+        `etcd lost its leader on ${lost.node}, and ${seconds((gaveUp.exitMs ?? 0) - lostMs)} s later ${component} on ${gaveUp.node} gave up and exited. Check the ${component} election timers: the lease must survive while etcd elects a leader.`,
         [...lost.evidence, ...gaveUp.evidence],
       )
     : notProven(history, lostMs, lost)
@@ -84,14 +84,14 @@ function notProven(history: History, sinceMs: number, lost?: Run): Verdict {
   if (clean) {
     return fail(
       'not-proven',
-      `etcd on ${clean.node} exited cleanly, and transferred its leadership first. Crash the member that leads now, with \`lab kill NODE/etcd\`.`,
+      `etcd on ${clean.node} exited cleanly and transferred leadership first. Crash the current etcd leader with \`lab kill NODE/etcd\`.`,
       clean.evidence,
     )
   }
   const but = lost ? ', but they have changed since etcd last lost its leader' : ''
   return fail(
     'not-proven',
-    `Both elections look healthy${but}. To prove that they are healthy, kill etcd's leader. After that, each lease must stay with its holder.`,
+    `Both elections look healthy${but}. To prove it, kill etcd's leader. After that, each lease must stay with its holder.`,
     lost?.evidence,
   )
 }

@@ -78,7 +78,7 @@ async function electionOf(context: GraderContext, component: Elected): Promise<S
   if (!renews) {
     return fail(
       'nobody-leads',
-      `Three candidates of ${component} are running, but none of them renews the lease. Read their logs.`,
+      `Three ${component} candidates are running, but none is renewing the lease. Read their logs.`,
       holding?.evidence,
     )
   }
@@ -97,7 +97,7 @@ function absent(
   if (last && recent) return crashLooping(component, last)
   return fail(
     'candidate-missing',
-    `${component} is not running on ${missing.join(' and ')}. Every control-plane node must run a candidate.`,
+    `${component} is not running on ${missing.join(' and ')}. Every control plane node must run a candidate.`,
     last?.evidence,
   )
 }
@@ -110,7 +110,7 @@ function hasCrashed({ exitMs, signal, by, code }: Run): boolean {
 function crashLooping(component: Elected, { node, code, evidence }: Run): Verdict {
   return fail(
     'crash-looping',
-    `${component} on ${node} exited by itself with status ${code} a short time ago. Find out why: the candidates must keep running.`,
+    `${component} on ${node} recently crashed with exit status ${code}. Find out why: the candidates must keep running.`,
     evidence,
   )
 }
@@ -118,6 +118,6 @@ function crashLooping(component: Elected, { node, code, evidence }: Run): Verdic
 function young(component: Elected, ms: number): Verdict {
   return fail(
     'not-stable-yet',
-    `The election of ${component} has not changed for ${seconds(ms)} s. Wait until ${STABLE_MS / 1000} s have passed.`,
+    `The ${component} election has been stable for ${seconds(ms)} s. Wait until ${STABLE_MS / 1000} s have passed.`,
   )
 }

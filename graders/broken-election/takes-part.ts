@@ -35,7 +35,7 @@ export async function takesPart(context: GraderContext, run: Run): Promise<Verdi
   if (!answer.ok) return error('not-observed', `${node} could not be queried: ${answer.reason}.`)
   const checks = answer.value.stdout
   if (!/^\[[+-]\]/m.test(checks)) {
-    return error('not-observed', `The health checks of ${process} did not answer.`)
+    return error('not-observed', `The health endpoint of ${process} did not respond.`)
   }
   const elects = /^\[[+-]\]leaderElection\b/m.test(checks)
   const key = elects ? `candidate ${process}` : `no candidate ${process}`
@@ -46,7 +46,7 @@ export async function takesPart(context: GraderContext, run: Run): Promise<Verdi
 function actsAlways({ component, node, evidence }: Run): Verdict {
   return fail(
     'acts-without-lease',
-    `${component} on ${node} does not take part in the election, so it is active even when another instance holds the lease. Make it take part: only the lease holder may be active.`,
+    `${component} on ${node} does not take part in the election, so it is active even when another instance holds the lease. Make it take part: only the lease holder should be active.`,
     evidence,
   )
 }

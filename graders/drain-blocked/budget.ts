@@ -33,22 +33,21 @@ export async function budgetOfWeb(context: GraderContext): Promise<Verdict> {
     ({ uid, expectedPods }) => expectedPods > 0 && !others.value.has(uid),
   )
   const [budget] = covering
-  if (!budget)
-    return fail('no-budget', 'No PodDisruptionBudget covers the Pods of web. Create one.')
+  if (!budget) return fail('no-budget', 'No PodDisruptionBudget covers the web Pods. Create one.')
   if (covering.length > 1)
     return fail(
       'two-budgets',
-      `${covering.map(({ name }) => name).join(' and ')} cover the same Pods, so the API server refuses every eviction. Keep only one budget.`,
+      `${covering.map(({ name }) => name).join(' and ')} cover the same Pods, so the API server rejects every eviction. Keep only one budget.`,
       covering.flatMap(({ evidence }) => evidence),
     )
   if (!web || web.deleted || web.replicas < REPLICAS) {
     const replicas = web && !web.deleted ? web.replicas : 0
     return fail(
       'scaled-down',
-      `The Deployment named web has ${counted(replicas, 'replica')}. Scale it back to ${REPLICAS}.`,
+      `The web Deployment has ${counted(replicas, 'replica')}. Scale it back to ${REPLICAS}.`,
     )
   }
-  const words = `The budget ${budget.name} requires ${counted(budget.desiredHealthy, 'healthy Pod')} out of ${budget.expectedPods}. Now ${budget.currentHealthy} ${agreed(budget.currentHealthy, 'is', 'are')} healthy, so ${budget.disruptionsAllowed} may be evicted`
+  const words = `The ${budget.name} budget requires ${counted(budget.desiredHealthy, 'healthy Pod')} out of ${budget.expectedPods}. Now ${budget.currentHealthy} ${agreed(budget.currentHealthy, 'is', 'are')} healthy, so ${budget.disruptionsAllowed} can be evicted`
   const details = {
     observed: words,
     expected: `at least ${KEPT} Pods kept, at least 1 disruption allowed`,

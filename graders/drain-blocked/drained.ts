@@ -61,7 +61,7 @@ export async function drained(context: GraderContext): Promise<Verdict> {
         decided ??
         fail(
           'not-cordoned',
-          'No worker has been cordoned or drained. Drain one that runs a Pod of web.',
+          'No worker has been cordoned or drained. Drain one that runs a web Pod.',
         ))
 }
 
@@ -104,19 +104,19 @@ function judgeDrain(context: GraderContext, cordon: Cordon, budget: Timeline): V
   if (small < REPLICAS)
     return fail(
       'scaled-down',
-      `The Deployment named web was scaled down to ${small} while ${node} was cordoned. Drain a node while web has ${REPLICAS} replicas or more.`,
+      `The web Deployment was scaled down to ${small} while ${node} was cordoned. Drain a node while web has ${REPLICAS} replicas or more.`,
       evidence,
     )
   if (pods.length === 0)
     return fail(
       'nothing-there',
-      `${node} was not running a Pod of web when it was cordoned. Drain a worker that runs one.`,
+      `${node} was not running a web Pod when it was cordoned. Drain a worker that runs one.`,
       evidence,
     )
   if (left.length > 0)
     return fail(
       'still-there',
-      `${node} is cordoned, but ${names(left)} still ${agreed(left.length, 'runs', 'run')} there. Either no eviction was requested, or the API server refused the eviction.`,
+      `${node} is cordoned, but ${names(left)} still ${agreed(left.length, 'runs', 'run')} there. Either no eviction was requested, or the API server rejected it.`,
       evidence,
     )
   const deleted = pods.filter(({ endReason }) => endReason !== EVICTED)
@@ -131,14 +131,14 @@ function judgeDrain(context: GraderContext, cordon: Cordon, budget: Timeline): V
     no: () =>
       fail(
         'budget-gone',
-        `For some of the time while ${node} was being drained, no PodDisruptionBudget covered web. Keep a budget during the drain.`,
+        `For part of the ${node} drain, no PodDisruptionBudget covered web. Keep a budget during the drain.`,
         evidence,
       ),
     yes: () =>
       done === Infinity
         ? fail(
             'not-whole-yet',
-            `${node} is empty. Wait until ${REPLICAS} Pods of web are ready.`,
+            `${node} is empty. Wait until ${REPLICAS} web Pods are ready.`,
             evidence,
           )
         : felt(context, cordon, window),
@@ -154,7 +154,7 @@ function felt(context: GraderContext, { node, pods, evidence }: Cordon, window: 
     no: () =>
       fail(
         'too-few-ready',
-        `For some of the time while ${node} was being drained, fewer than ${KEPT} Pods of web were ready. Evict one Pod at a time.`,
+        `For part of the ${node} drain, fewer than ${KEPT} web Pods were ready. Evict one Pod at a time.`,
         lines,
       ),
     yes: () => {
@@ -163,12 +163,12 @@ function felt(context: GraderContext, { node, pods, evidence }: Cordon, window: 
       if (share.atMost < answered)
         return fail(
           'users-felt-it',
-          `While ${node} was being drained, only ${percent(share.atMost)} of the requests to web were answered. At least ${percent(answered)} must be answered.`,
+          `While ${node} was being drained, only ${percent(share.atMost)} of requests to web succeeded. At least ${percent(answered)} must succeed.`,
           lines,
         )
       if (share.atLeast < answered) return notObserved(window)
       return pass(
-        `${names(pods)} ${agreed(pods.length, 'was', 'were')} evicted from ${node}, and web had ${REPLICAS} ready Pods again ${seconds(window.to - window.from)} s later. At least ${KEPT} Pods were ready all the time, and ${percent(share.atLeast)} of the requests were answered.`,
+        `${names(pods)} ${agreed(pods.length, 'was', 'were')} evicted from ${node}, and web had ${REPLICAS} ready Pods again ${seconds(window.to - window.from)} s later. At least ${KEPT} Pods stayed ready throughout, and ${percent(share.atLeast)} of requests succeeded.`,
         lines,
       )
     },

@@ -16,13 +16,13 @@ export function healed(context: GraderContext, loss: Loss): Verdict {
   if (lost.length === 0)
     return fail(
       'nothing-lost',
-      `${node} ran no Pod of web when it was lost. Power off a worker that runs one.`,
+      `${node} ran no web Pod when it was lost. Power off a worker that runs one.`,
       evidence,
     )
   if (left.length === 0)
     return fail(
       'nothing-left',
-      `${node} ran every ready Pod of web when it was lost. Spread the Pods over several workers.`,
+      `${node} ran every ready web Pod when it was lost. Spread the Pods across several workers.`,
       evidence,
     )
   const elsewhere = webPods(history).filter((pod) => pod.node !== null && pod.node !== node)
@@ -34,15 +34,15 @@ export function healed(context: GraderContext, loss: Loss): Verdict {
   if (at <= from + LOOK_MS && at < to) {
     const made = newcomers(history, loss)
     return pass(
-      `${node} was lost while it ran ${lost.length} of ${before} Pods of web. ${seconds(at - from)} s later, ${before} Pods were ready on other workers.`,
+      `${node} was lost while it ran ${lost.length} of ${before} web Pods. ${seconds(at - from)} s later, ${before} Pods were ready on other workers.`,
       [...evidence, ...made.flatMap((pod) => pod.evidence.slice(0, 2))],
     )
   }
-  const missing = `There must be ${before} ready Pods of web on other workers.`
+  const missing = `There must be ${before} ready web Pods on other workers.`
   if (to < Math.min(context.now(), from + LOOK_MS))
     return fail(
       'came-back',
-      `${node} was on again after ${seconds(to - from)} s. ${missing} Leave ${node} off until then.`,
+      `${node} came back after ${seconds(to - from)} s. ${missing} Leave ${node} off until then.`,
       evidence,
     )
   const now = context.now()
@@ -52,12 +52,12 @@ export function healed(context: GraderContext, loss: Loss): Verdict {
   return homeless
     ? fail(
         'not-scheduled',
-        `A minute after the loss of ${node}, ${homeless.name} still waits for a node that can run it. ${missing}`,
+        `A minute after ${node} was lost, ${homeless.name} is still unschedulable. ${missing}`,
         [...evidence, ...homeless.evidence],
       )
     : fail(
         'not-healed',
-        `A minute after the loss of ${node}, the Deployment named web still did not have all its Pods. ${missing}`,
+        `A minute after ${node} was lost, the web Deployment still did not have all its Pods. ${missing}`,
         evidence,
       )
 }

@@ -41,7 +41,7 @@ export function noticed(context: GraderContext): Promise<Verdict> {
         )
       : fail(
           'not-the-time',
-          'Your answer is not the time after which the Node became NotReady in this lab.',
+          'Your answer does not match how long the Node took to become NotReady in this lab.',
         )
   })
 }

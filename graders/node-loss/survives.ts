@@ -36,7 +36,7 @@ const BY_PODS = 0.9
 
 export function survives(context: GraderContext, loss: Loss): Verdict {
   const { node, lost, left, most, evidence, from, to } = loss
-  const ran = `${node} ran ${lost.length} of ${lost.length + left.length} ready Pods of web`
+  const ran = `${node} ran ${lost.length} of ${lost.length + left.length} ready web Pods`
   if (lost.length < most)
     return fail(
       'not-the-worst',
@@ -46,7 +46,7 @@ export function survives(context: GraderContext, loss: Loss): Verdict {
   if (left.length === 0)
     return fail(
       'nothing-left',
-      `${ran}, so no Pod was left to answer requests. Spread the Pods over several workers.`,
+      `${ran}, so no Pod was left to serve requests. Spread the Pods across several workers.`,
       evidence,
     )
 
@@ -56,11 +56,11 @@ export function survives(context: GraderContext, loss: Loss): Verdict {
   if (isUnasked && lost.every((pod) => isNew(pod, from)))
     return fail(
       'too-soon',
-      `${ran}. The Pods on ${node} had only just become ready, and had not received a request yet. Wait until all Pods of web have answered requests, then power off a worker.`,
+      `${ran}. The Pods on ${node} had only just become ready, and had not received a request yet. Wait until all web Pods have served requests, then power off a worker.`,
       evidence,
     )
   if (isUnasked)
-    return fail('not-in-use', `${ran}, but no Pod on ${node} had answered a request.`, evidence)
+    return fail('not-in-use', `${ran}, but no Pod on ${node} had served a request.`, evidence)
 
   const end = from + LOOK_MS
   const window = { from, to: Math.min(end, to, context.now()) }
@@ -87,11 +87,11 @@ export function survives(context: GraderContext, loss: Loss): Verdict {
   if (told < countOf(good) * BY_PODS)
     return fail(
       'answered-by-others',
-      'More than a tenth of the answers did not come from Pods of web.',
+      'More than a tenth of the responses did not come from web Pods.',
       evidence,
     )
   return pass(
-    `${ran}. In the minute after the loss, ${percent(1 - (countOf(bad) + unseen) / REQUESTS)} of the requests were answered, and ${countOf(bad)} failed.`,
+    `${ran}. In the minute after the loss, ${percent(1 - (countOf(bad) + unseen) / REQUESTS)} of requests succeeded and ${countOf(bad)} failed.`,
     [...evidence, ...bad.flatMap((each) => each.evidence)],
   )
 }
@@ -112,11 +112,11 @@ function felt({ history }: GraderContext, loss: Loss, bad: readonly AppSample[])
   const late = bad.filter(({ from }) => from >= firstReady - SEEN_LATE_MS)
   const isLate = countOf(late) * 2 > countOf(bad)
   const why = isLate
-    ? 'after a new Pod of web had been reported as ready'
-    : `after the Pods of ${loss.node} had died, and before a new Pod was ready`
+    ? 'after a new web Pod was marked ready'
+    : `after the Pods on ${loss.node} died and before a new Pod was ready`
   return fail(
     isLate ? 'starting-asked' : 'dead-still-asked',
-    `${loss.node} was lost, and ${counted(countOf(bad), 'request')} failed, most of them ${why}. At most 1 % of a minute's requests may fail.`,
+    `${loss.node} was lost, and ${counted(countOf(bad), 'request')} failed, most of them ${why}. At most 1 % of the requests in that minute can fail.`,
     [...loss.evidence, ...bad.flatMap((each) => each.evidence)],
   )
 }

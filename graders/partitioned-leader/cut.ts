@@ -118,12 +118,12 @@ function cutVerdict({ cut, old, next, stoppedMs }: Done): Verdict {
   const who = short(next)
   return between >= 0
     ? pass(
-        `${cut.node} was cut off. Its controller manager gave up ${alone} and exited with status ${old.run?.code}; ${seconds(between)} s after that ${who} acquired the lease. There were never two active leaders.`,
+        `${cut.node} was cut off. Its controller manager gave up ${alone} and exited with status ${old.run?.code}. ${who} acquired the lease ${seconds(between)} s after that. There were never two active leaders.`,
         evidence,
       )
     : fail(
         'two-at-once',
-        `${who} acquired the lease ${seconds(-between)} s before the old leader on ${cut.node} ended, so two leaders were active at the same time. Only cut off the node of the leader, and do not stop the leader in another way.`,
+        `${who} acquired the lease ${seconds(-between)} s before the old leader on ${cut.node} exited, so two leaders were active at once. Cut off the leader's node again, without any other fault.`,
         evidence,
       )
 }
@@ -133,7 +133,7 @@ function unfinished(context: GraderContext, { cut, old, next }: CutLeader): Verd
   if (old === null) {
     return fail(
       'standby-cut',
-      `${cut.node} was ${cutWord(cut)}, but its controller manager did not hold the lease. Cut off the node of the lease holder.`,
+      `${cut.node} was ${cutWord(cut)}, but its controller manager did not hold the lease. Cut off the lease holder's node.`,
       cut.evidence,
     )
   }
@@ -141,7 +141,7 @@ function unfinished(context: GraderContext, { cut, old, next }: CutLeader): Verd
   if (cut.to < Infinity) {
     return fail(
       'plugged-too-early',
-      `${cut.node} was ${cut.seen ? 'back on the network' : 'plugged in again'} after ${seconds(cut.to - cut.from)} s, before another controller manager had taken the lease.`,
+      `${cut.node} was ${cut.seen ? 'back on the network' : 'plugged back in'} after ${seconds(cut.to - cut.from)} s, before another controller manager had taken the lease.`,
       evidence,
     )
   }
@@ -155,13 +155,13 @@ function unfinished(context: GraderContext, { cut, old, next }: CutLeader): Verd
   if (old.holding.untilMs === null && old.holding.lastRenewedMs > cut.from + STILL_RENEWS_MS) {
     return fail(
       'not-isolated',
-      `${cut.node} was ${cutWord(cut)} ${ago} s ago, but its controller manager still renews its lease. Cut the node off from all other nodes.`,
+      `${cut.node} was ${cutWord(cut)} ${ago} s ago, but its controller manager is still renewing its lease. Cut the node off from all other nodes.`,
       evidence,
     )
   }
   return fail(
     'still-leading',
-    `${cut.node} was ${cutWord(cut)} ${ago} s ago. Its controller manager is still trying to renew its lease. Wait: it gives up when its renew deadline has passed.`,
+    `${cut.node} was ${cutWord(cut)} ${ago} s ago. Its controller manager is still trying to renew its lease. Wait for it to reach its renew deadline.`,
     evidence,
   )
 }
@@ -184,12 +184,12 @@ function endedOtherwise(history: History, sinceMs: number): Verdict | null {
   return run.by === 'power'
     ? fail(
         'machine-lost',
-        `${run.node} lost power, which also stopped the leading controller manager. The task needs a leader that keeps running but cannot reach any other node.`,
+        `${run.node} lost power, which also stopped the active controller manager. The task needs a leader that keeps running but cannot reach any other node.`,
         ended.evidence,
       )
     : fail(
         'leader-killed',
-        `The leading controller manager on ${run.node} was stopped by ${run.signal ?? 'a command on its node'}. The task needs a leader that gives up by itself because it cannot reach any other node.`,
+        `The active controller manager on ${run.node} was stopped by ${run.signal ?? 'a command on its node'}. The task needs a leader that exits on its own because it cannot reach any other node.`,
         ended.evidence,
       )
 }
@@ -199,7 +199,7 @@ function notCut(history: History): Verdict {
   const holder = all.at(-1)
   const at = all.findLastIndex((each) => gaveUpAlone(each) && each !== holder)
   const before = all[at]
-  const cut = 'unplug the node of the leading controller manager with `lab unplug`'
+  const cut = "unplug the active controller manager's node with `lab unplug`"
   // The leader was replaced, but the recorder did not see why it could not renew its lease.
   if (holder && before) {
     const why = isRenamed(all, at) ? 'its holder was changed by hand' : whyNot(history, before)
@@ -209,7 +209,7 @@ function notCut(history: History): Verdict {
       [...before.evidence, ...holder.evidence],
     )
   }
-  const seen = holder ? `${short(holder)} leads` : 'No leader was seen'
+  const seen = holder ? `${short(holder)} is the leader` : 'No leader was seen'
   return fail('leader-not-cut', `${seen}. Now ${cut}.`, holder?.evidence)
 }
 
@@ -241,7 +241,7 @@ export function stoppedBefore(context: GraderContext): Promise<Verdict> {
         takeoverReadings(next).map((takenMs) => ({
           seconds: (takenMs - stoppedMs) / 1000,
           lines: [...old.evidence, ...next.holding.evidence],
-          words: `The old leader ended ${seconds(next.from - stoppedMs)} s before the new one acquired the lease`,
+          words: `The old leader exited ${seconds(next.from - stoppedMs)} s before the new one acquired the lease`,
         })),
       )
     return nearest(said, measured)
@@ -266,8 +266,8 @@ export function pluggedAgain(context: GraderContext): Verdict {
       fail(
         'still-cut-off',
         latest.seen
-          ? `${latest.node} is still cut off. Undo what you did to its network.`
-          : `${latest.node} is still unplugged. Plug it in again.`,
+          ? `${latest.node} is still cut off. Undo your network changes on it.`
+          : `${latest.node} is still unplugged. Plug it back in.`,
         latest.evidence,
       )
     )
@@ -289,13 +289,13 @@ export function pluggedAgain(context: GraderContext): Verdict {
       blind ??
       fail(
         'not-back-yet',
-        `${node} is plugged in again. Not back yet: ${missing.join(', ')}.`,
+        `${node} is plugged back in. Not back yet: ${missing.join(', ')}.`,
         plugged.evidence,
       )
     )
   }
   return pass(
-    `${node} is back: its etcd member follows a leader, its API server is ready, and its controller manager and scheduler are running.`,
+    `${node} is back: its etcd member has rejoined, its API server is ready, and its controller manager and scheduler are running.`,
     [...plugged.evidence, ...(manager?.evidence ?? [])],
   )
 }

@@ -77,7 +77,7 @@ function overlapVerdict({ old, next, endedMs, freeze }: Overlap): Verdict {
   const woke = endedMs !== null && freeze.to < endedMs ? endedMs - freeze.to : null
   const after = woke === null ? '' : `, ${seconds(woke)} s after the thaw`
   return pass(
-    `${short(next)} acquired the lease while the scheduler on ${node} was frozen. After the thaw, the old scheduler continued as if it were the leader. It exited with status ${old.run?.code}${after}. Until then, nothing prevented it from acting.`,
+    `${short(next)} acquired the lease while the scheduler on ${node} was frozen. After the thaw, the old scheduler kept acting as the leader. It exited with status ${old.run?.code}${after}. Until then, nothing fenced it.`,
     [...freeze.evidence, ...old.evidence, ...next.holding.evidence],
   )
 }
@@ -91,26 +91,26 @@ function halfDone({ old, next, endedMs, freeze }: Overlap): Verdict {
   if (endedMs !== null && stoodMs >= LIVENESS_MS && (by === null || by === 'kubelet')) {
     return fail(
       'frozen-too-long',
-      `The scheduler on ${node} was frozen for ${seconds(stoodMs)} s, and its kubelet restarted it because it did not answer its liveness probe. Thaw it sooner, so that it continues as if it were the leader.`,
+      `The scheduler on ${node} was frozen for ${seconds(stoodMs)} s, and its kubelet restarted it because its liveness probe failed. Freeze the current leader, and thaw it sooner.`,
       evidence,
     )
   }
   if (endedMs !== null) {
     return fail(
       'ended-by-signal',
-      `The frozen scheduler on ${node} was killed by ${old.run?.signal ?? 'a command on its node'}, so it never continued as if it were the leader. Freeze the current leader, and thaw it later instead of killing it.`,
+      `The frozen scheduler on ${node} was killed by ${old.run?.signal ?? 'a command on its node'}, so it never got to resume. Freeze the current leader, and thaw it later instead of killing it.`,
       evidence,
     )
   }
   return freeze.to < Infinity
     ? fail(
         'believes-still',
-        `${short(next)} leads, and the scheduler on ${node} was thawed and is still running: both believe that they are the leader. Wait until the old leader gives up.`,
+        `${short(next)} has taken over, but the thawed scheduler on ${node} is still running, so both think they are the leader. Wait until the old leader gives up.`,
         evidence,
       )
     : fail(
         'still-frozen',
-        `${short(next)} leads now. The scheduler on ${node} is still frozen, so it does not know that. Thaw it.`,
+        `${short(next)} has taken over. The scheduler on ${node} is still frozen and does not know it. Thaw it.`,
         evidence,
       )
 }
@@ -129,27 +129,27 @@ function frozenInVain(context: GraderContext, freeze: FaultSpan): Verdict {
   return freeze.to < Infinity
     ? fail(
         'thawed-too-early',
-        `The leading scheduler on ${freeze.node} was thawed after ${seconds(freeze.to - freeze.from)} s, while it still held the lease. Leave the leader frozen until another scheduler leads.`,
+        `The active scheduler on ${freeze.node} was thawed after ${seconds(freeze.to - freeze.from)} s, while it still held the lease. Leave the leader frozen until another scheduler takes over.`,
         freeze.evidence,
       )
     : fail(
         'not-lapsed-yet',
-        `The leading scheduler on ${freeze.node} has been frozen for ${seconds(context.now() - freeze.from)} s. Wait until another scheduler takes over its lease.`,
+        `The active scheduler on ${freeze.node} has been frozen for ${seconds(context.now() - freeze.from)} s. Wait until another scheduler takes over its lease.`,
         freeze.evidence,
       )
 }
 
 function notFrozen(history: History): Verdict {
   const [holder, before] = leaderships(history, SCHEDULER).toReversed()
-  const wanted = 'Freeze the leading scheduler until another one takes over its lease'
+  const wanted = 'Freeze the active scheduler until another one takes over its lease'
   if (holder && before && (before.to === null || lostLease(before.run))) {
     return fail(
       'leader-not-frozen',
-      `The lease went from ${short(before)} to ${short(holder)}, but the recorder did not see that the old leader was frozen. ${wanted}, with \`lab freeze\`.`,
+      `The lease went from ${short(before)} to ${short(holder)}, but the recorder saw no freeze of the old leader. ${wanted}, with \`lab freeze\`.`,
       [...before.evidence, ...holder.evidence],
     )
   }
-  const seen = holder ? `${short(holder)} leads` : 'No leader was seen'
+  const seen = holder ? `${short(holder)} is the leader` : 'No leader was seen'
   return fail('leader-not-frozen', `${seen}. ${wanted}.`, holder?.evidence)
 }
 

@@ -38,12 +38,12 @@ export function even(context: GraderContext): Verdict {
       judge(during(kept.holding, window, kept.gaps), {
         yes: () =>
           pass(
-            `The Deployment named shop has ${words(zones)}, and at least ${KEPT} of its Pods were ready all the time.`,
+            `The shop Deployment has ${words(zones)}, and at least ${KEPT} of its Pods stayed ready throughout.`,
           ),
         no: () =>
           fail(
             'too-few-ready',
-            `The Deployment named shop has ${words(zones)}, but for a while fewer than ${KEPT} of its Pods were ready.`,
+            `The shop Deployment has ${words(zones)}, but for a while, fewer than ${KEPT} of its Pods were ready.`,
           ),
       }),
     ]
@@ -58,12 +58,12 @@ export function even(context: GraderContext): Verdict {
   if (wanted && wanted.replicas < REPLICAS)
     return fail(
       'scaled-down',
-      `The Deployment named shop has ${counted(wanted.replicas, 'replica')}. It must have ${REPLICAS}.`,
+      `The shop Deployment has ${counted(wanted.replicas, 'replica')}. It must have ${REPLICAS}.`,
     )
   const zones = standing.at(-1)?.zones ?? []
   return fail(
     'uneven',
-    `The Deployment named shop has ${words(zones)}. There must be ${REPLICAS / ZONES.length} in each zone.`,
+    `The shop Deployment has ${words(zones)}. There must be ${REPLICAS / ZONES.length} in each zone.`,
   )
 }
 

@@ -31,7 +31,7 @@ function judgeRollout({ history }: GraderContext): Verdict {
   return (
     verdicts.find(({ status }) => status === 'pass') ??
     verdicts.at(-1) ??
-    fail('not-begun', `The Deployment named web does not run ${IMAGE} yet.`)
+    fail('not-begun', `The web Deployment does not run ${IMAGE} yet.`)
   )
 }
 
@@ -57,7 +57,7 @@ function judgeFrom(
   if (begun.uid !== changes[0]?.uid)
     return fail(
       'recreated',
-      'The Deployment named web was deleted and created again. Reset the lab, and update the original Deployment.',
+      'The web Deployment was deleted and recreated. Reset the lab, and update the original Deployment.',
       evidence,
     )
   const since = changes.filter(({ ms }) => ms >= begun.ms)
@@ -70,7 +70,7 @@ function judgeFrom(
   if (small)
     return fail(
       'scaled-down',
-      `The Deployment named web was scaled to ${counted(small.replicas, 'replica')} while ${IMAGE} was being rolled out. It must have ${REPLICAS} all the time.`,
+      `The web Deployment was scaled to ${counted(small.replicas, 'replica')} while ${IMAGE} was being rolled out. It must keep ${REPLICAS} throughout.`,
       [...evidence, ...small.evidence],
     )
   const kept = podsReady(history, podsOf('web'), KEPT)
@@ -79,7 +79,7 @@ function judgeFrom(
     no: () =>
       fail(
         'too-few-ready',
-        `For a while during the rollout of ${IMAGE}, fewer than ${KEPT} Pods of web were ready.`,
+        `For a while during the rollout of ${IMAGE}, fewer than ${KEPT} web Pods were ready.`,
         evidence,
       ),
     yes: () => (done ? apart(history, begun, done) : stuck(since)),
@@ -96,12 +96,12 @@ function stuck(since: readonly WorkloadChange[]): Verdict {
   if (last && last.image !== IMAGE)
     return fail(
       'undone',
-      `web was changed to ${last.image ?? 'something else'} before ${IMAGE} was rolled out completely. Roll out ${IMAGE} again.`,
+      `web was changed to ${last.image ?? 'something else'} before ${IMAGE} was fully rolled out. Roll out ${IMAGE} again.`,
       last.evidence,
     )
   return fail(
     'stuck',
-    `${last?.updated ?? 0} of ${REPLICAS} Pods of web run ${IMAGE}, and ${last?.available ?? 0} of ${last?.pods ?? 0} are available. All Pods must run ${IMAGE} and be available.`,
+    `${last?.updated ?? 0} of ${REPLICAS} web Pods run ${IMAGE}, and ${last?.available ?? 0} of ${last?.pods ?? 0} are available. All Pods must run ${IMAGE} and be available.`,
     last?.evidence,
   )
 }
@@ -122,7 +122,7 @@ function apart(history: History, begun: WorkloadChange, done: WorkloadChange): V
         evidence,
       )
     : pass(
-        `${IMAGE} was rolled out in ${seconds(done.ms - begun.ms)} s, with a Pod on each worker, and at least ${KEPT} Pods were ready all the time.`,
+        `${IMAGE} was rolled out in ${seconds(done.ms - begun.ms)} s, with a Pod on each worker, and at least ${KEPT} Pods stayed ready throughout.`,
         evidence,
       )
 }

@@ -87,7 +87,7 @@ function judgeAt(
   const zones = perZone(seed, pods)
   const here = zones[ZONES.findIndex((each) => each === zone)] ?? 0
   const left = zones.reduce((all, each) => all + each, 0) - here
-  const told = `${zone} was lost with ${counted(here, 'ready Pod')} of shop. Ready Pods on running workers in the other zone: ${left}`
+  const told = `${zone} was lost with ${counted(here, 'ready shop Pod')}. Ready Pods on running workers in the other zone: ${left}`
   if (left > here)
     return fail(
       'not-the-worst',
@@ -101,7 +101,7 @@ function judgeAt(
         'not-long-enough',
         `${told}. ${zone} has been off for ${seconds(lasted)} s. Leave it off for ${seconds(AWAY_MS)} s.`,
       )
-    : pass(`${told}. So the application continued to run.`)
+    : pass(`${told}. The application stayed up.`)
 }
 
 function firstLossBefore({ history, seed }: GraderContext, zone: string, ms: number): number {

@@ -25,74 +25,73 @@ export const lab = defineLab({
       hints: {
         unanswered: [
           'Two components elect a leader, and only one of the two elections is broken.',
-          `Run ${LOOK}. Which lease is not renewed, or has changed hands recently? Which Pods have restarted?`,
+          `Run ${LOOK}. Which lease is not being renewed, or has changed hands recently? Which Pods have restarted?`,
           'lab answer component kube-scheduler, or lab answer component kube-controller-manager',
         ],
-        'not-the-component': ['The election of the other component is broken.'],
+        'not-the-component': ["The other component's election is the broken one."],
         '*': ['Answer with kube-scheduler or kube-controller-manager.'],
       },
     },
     {
       id: 'cause',
-      title:
-        'Which cause from the table in the lesson broke the election: forbidden, switched-off, refused or hasty?',
+      title: 'What broke the election: forbidden, switched-off, refused or hasty?',
       points: 1,
       kind: 'question',
       choices: [...CAUSES],
       hints: {
         unanswered: [
-          'Each of the four causes leaves different traces: in the lease, in the Pods, in their logs or in the manifests.',
-          'kubectl auth can-i with --as shows what a component may do. kubectl logs --previous shows why a process ended. The manifests are on the nodes.',
-          'Go through the table in the lesson from top to bottom. The first row with a bad result names the cause.',
+          'Each of the four causes has different symptoms. Look at the lease, the Pods, their logs and the manifests.',
+          'kubectl auth can-i with --as shows what a component is allowed to do. kubectl logs --previous shows why a process exited. The manifests are on the nodes.',
+          "Run the checks in the lesson's table in order. The first bad result identifies the cause.",
         ],
         'not-the-cause': [
-          'The table in the lesson lists the traces of each cause. Compare them with what you see.',
-          'Go through the table in the lesson from top to bottom. The first row with a bad result names the cause.',
+          'The table in the lesson lists the symptoms of each cause. Compare them with what you see.',
+          "Run the checks in the lesson's table in order. The first bad result identifies the cause.",
         ],
         '*': ['Answer with one word: forbidden, switched-off, refused or hasty.'],
       },
     },
     {
       id: 'repair',
-      title: "Repair the election, and prove it: no lease moves when you kill etcd's leader",
+      title: 'Fix the election, then prove that no Lease moves when you kill the etcd leader',
       points: 3,
       kind: 'do',
       hints: {
         'crash-looping': [
           'One of the candidates keeps exiting. What did it log before it exited?',
           'Run kubectl -n kube-system logs POD --previous, or on the node: less /var/log/pods/*/*/*.log',
-          'If its manifest sets timers, remove them on each node: ssh NODE sed -i /leader-elect-/d /etc/kubernetes/manifests/COMPONENT.yaml. If its log says forbidden, give its user a Role that may get, create and update leases in kube-system.',
+          'If its manifest sets timers, remove them on each node: ssh NODE sed -i /leader-elect-/d /etc/kubernetes/manifests/COMPONENT.yaml. If its log says forbidden, give its user a Role that can get, create and update leases in kube-system.',
         ],
         'candidate-missing': [
-          'Each of the three control-plane nodes needs a candidate. With fewer, the next failure may find no standby.',
+          'Each of the three control plane nodes needs a candidate. With fewer, the next failure may find no standby.',
           'A candidate runs only where its manifest is in /etc/kubernetes/manifests.',
           'ssh NODE ls /etc/kubernetes/manifests shows what is missing. Move the missing file back.',
         ],
         'acts-without-lease': [
-          'The process that the verdict names is always active, because it does not take part in the election. Which flag makes it take part?',
+          'The process named in the verdict is always active because it does not take part in the election. Which flag makes it take part?',
           'Run ssh NODE grep leader-elect= /etc/kubernetes/manifests/*.yaml for each node.',
           'ssh NODE sed -i s/--leader-elect=false/--leader-elect=true/ /etc/kubernetes/manifests/COMPONENT.yaml',
         ],
         'nobody-leads': [
-          'No candidate renews the lease. Do the candidates try to renew it, and what do they log?',
-          'Look for a line that repeats in kubectl -n kube-system logs POD. Then run kubectl auth can-i update leases --as=system:COMPONENT -n kube-system',
+          'No candidate is renewing the lease. What do their logs say?',
+          'Look for a repeated line in kubectl -n kube-system logs POD. Then run kubectl auth can-i update leases --as=system:COMPONENT -n kube-system',
           'Run kubectl -n kube-system create role lead --verb=get,create,update --resource=leases.coordination.k8s.io, then kubectl -n kube-system create rolebinding lead --role=lead --user=system:COMPONENT',
         ],
         'not-stable-yet': [
-          'Both elections look healthy, but not for long enough. Wait until nothing has changed for 20 s.',
+          'Both elections look healthy, but have not been stable for long enough. Wait until nothing has changed for 20 s.',
         ],
         'not-proven': [
           "Both elections look healthy now. Prove that they also survive the loss of etcd's leader.",
-          'ssh cp-1 etcdctl endpoint status --cluster -w table shows which member leads.',
-          'Run lab kill NODE/etcd, with the node of the member that leads.',
+          'ssh cp-1 etcdctl endpoint status --cluster -w table shows which member is the leader.',
+          "Run lab kill NODE/etcd, where NODE is the etcd leader's node.",
         ],
         'proof-pending': [
           'Wait until 12 s have passed since etcd lost its leader. Until then, each lease must stay with its holder.',
         ],
         'lease-moved': [
           'etcd had no leader for a second or two, and that was enough for a component to lose its lease.',
-          'For how long may a leader fail to renew its lease? See the flags: ssh cp-1 grep leader-elect /etc/kubernetes/manifests/*.yaml',
-          "On all nodes, remove the lines with lease-duration, renew-deadline and retry-period, so that the defaults of 15, 10 and 2 s apply. Then kill etcd's leader again.",
+          'How long can a leader go without renewing its lease? Check the flags: ssh cp-1 grep leader-elect /etc/kubernetes/manifests/*.yaml',
+          "On all nodes, remove the lease-duration, renew-deadline and retry-period flags so that the defaults of 15, 10 and 2 s apply. Then kill etcd's leader again.",
         ],
         '*': [LOOK],
       },

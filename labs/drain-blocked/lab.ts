@@ -1,7 +1,7 @@
 import { type SetupContext, defineLab } from '../../src/grading/index.ts'
 
 const SUM =
-  '80 % of 3 is 2.4, which is rounded up: lab answer wanted 3. The status of the budget shows this number only until you change the budget.'
+  "80 % of 3 is 2.4, which is rounded up: lab answer wanted 3. The budget's status shows this number only until you change the budget."
 
 export const lab = defineLab({
   id: 'drain-blocked',
@@ -18,14 +18,13 @@ export const lab = defineLab({
   tasks: [
     {
       id: 'wanted',
-      title:
-        'How many Pods of web must stay healthy, according to the budget with which the lab starts?',
+      title: 'How many web Pods must stay healthy under the original budget?',
       points: 1,
       kind: 'question',
       sameInEveryRun: true,
       hints: {
         unanswered: [
-          'The budget contains a percentage. The disruption controller computes the number of Pods from it.',
+          'The budget contains a percentage. The disruption controller converts it to a Pod count.',
           'kubectl get pdb web -o yaml shows the number under status.',
           SUM,
         ],
@@ -40,55 +39,54 @@ export const lab = defineLab({
     },
     {
       id: 'drained',
-      title:
-        'Drain a worker that runs a Pod of web, and keep the application available all the time',
+      title: 'Drain a worker that runs a web Pod, with no downtime',
       points: 3,
       kind: 'do',
       hints: {
         'not-cordoned': [
           'One command makes a node unschedulable and then evicts its Pods.',
           'kubectl drain NODE --ignore-daemonsets',
-          'First let the budget allow one disruption: set maxUnavailable 1 instead of minAvailable 80%. Then run kubectl drain w-2 --ignore-daemonsets',
+          'First make the budget allow one disruption: set maxUnavailable 1 instead of minAvailable 80%. Then run kubectl drain w-2 --ignore-daemonsets',
         ],
         'still-there': [
-          'kubectl drain requests the eviction every five seconds, and the API server refuses it each time. What would have to change?',
+          'kubectl drain retries the eviction every five seconds, and the API server rejects it each time. What would have to change?',
           'kubectl get pdb web shows how many disruptions are allowed.',
-          'Let the budget allow one disruption: kubectl patch pdb web --type=merge -p \'{"spec":{"minAvailable":null,"maxUnavailable":1}}\'. More replicas would help, too.',
+          'Make the budget allow one disruption: kubectl patch pdb web --type=merge -p \'{"spec":{"minAvailable":null,"maxUnavailable":1}}\'. More replicas would also work.',
         ],
         'nothing-there': [
-          'That worker had no Pod of web when it was cordoned, so nothing had to move.',
-          'kubectl get pods -o wide shows the node of each Pod.',
-          'Run kubectl uncordon NODE, and drain a worker that runs a Pod of web.',
+          'That worker had no web Pod when it was cordoned, so nothing had to move.',
+          'kubectl get pods -o wide shows which node each Pod is on.',
+          'Run kubectl uncordon NODE, and drain a worker that runs a web Pod.',
         ],
         'not-evicted': [
-          'The Pod was deleted, and no budget was checked. You could have deleted all three Pods in the same way.',
-          'The API server refuses an eviction that the budget does not allow, but it never refuses a deletion. kubectl drain uses evictions unless you add --disable-eviction.',
-          'Run kubectl uncordon NODE, let the budget allow one disruption, and drain a worker that runs a Pod of web, without --disable-eviction.',
+          'The Pod was deleted, which bypasses the budget. You could have deleted all three that way.',
+          'The API server checks evictions against the budget, but not deletions. kubectl drain uses evictions unless you add --disable-eviction.',
+          'Run kubectl uncordon NODE, make the budget allow one disruption, and drain a worker that runs a web Pod, without --disable-eviction.',
         ],
         'budget-gone': [
-          'Without a budget, nothing protects web from you or from the next drain.',
+          'Without a budget, nothing protects web during a drain.',
           'Keep the budget, and change only the number in it.',
-          'Run kubectl create pdb web --selector=app=web --max-unavailable=1, then kubectl uncordon NODE, and drain a worker that runs a Pod of web.',
+          'Run kubectl create pdb web --selector=app=web --max-unavailable=1, then kubectl uncordon NODE, and drain a worker that runs a web Pod.',
         ],
         'scaled-down': [
           'Fewer replicas do not help: with one replica, the budget requires one healthy Pod, so that Pod cannot be evicted either.',
-          'The budget allows a disruption when more Pods are healthy than it requires. More replicas could achieve that.',
-          'Scale web back to 3, let the budget allow one disruption, then drain a worker that runs a Pod of web.',
+          'The budget allows a disruption when more Pods are healthy than it requires. Adding replicas is one way to get there.',
+          'Scale web back to 3, make the budget allow one disruption, then drain a worker that runs a web Pod.',
         ],
         'too-few-ready': [
-          'For a while fewer than two Pods of web were ready. Were two of them evicted at the same time?',
+          'For a while, fewer than two web Pods were ready. Were two of them evicted at the same time?',
           'With maxUnavailable 1, the next Pod can be evicted only when the previous one has been replaced.',
-          'Run kubectl uncordon NODE, let the budget allow one disruption, and drain a worker that runs a Pod of web.',
+          'Run kubectl uncordon NODE, make the budget allow one disruption, and drain a worker that runs a web Pod.',
         ],
         'users-felt-it': [
-          'Requests failed while the Pods moved. Did you change how the Pods of web terminate?',
-          'The preStop hook lets a terminating Pod answer requests until all nodes have learned that it is terminating.',
-          'If you changed the Deployment, run kubectl rollout undo deployment/web. Then run kubectl uncordon NODE, and drain a worker that runs a Pod of web.',
+          'Requests failed during the drain. Did you change how the web Pods shut down?',
+          'The preStop hook lets a terminating Pod keep serving until every node has stopped sending it traffic.',
+          'If you changed the Deployment, run kubectl rollout undo deployment/web. Then run kubectl uncordon NODE, and drain a worker that runs a web Pod.',
         ],
         'not-whole-yet': [
-          'The worker is empty. Now the third Pod of web must become ready on another worker.',
+          'The worker is empty. Now the third web Pod must become ready on another worker.',
           'kubectl get pods -o wide -w',
-          'Wait until three Pods of web are ready.',
+          'Wait until three web Pods are ready.',
         ],
         '*': [
           `kubectl patch pdb web --type=merge -p '{"spec":{"minAvailable":null,"maxUnavailable":1}}', then: kubectl drain w-2 --ignore-daemonsets`,
@@ -102,17 +100,17 @@ export const lab = defineLab({
       kind: 'do',
       hints: {
         'no-budget': [
-          'No PodDisruptionBudget covers the Pods of web.',
+          'No PodDisruptionBudget covers the web Pods.',
           'kubectl get pdb',
           'kubectl create pdb web --selector=app=web --max-unavailable=1',
         ],
         'two-budgets': [
-          'Two budgets cover the same Pods. Which of them decides about an eviction?',
-          'Neither budget decides: the API server refuses to evict a Pod that two budgets cover, whatever they allow.',
+          'Two budgets cover the same Pods. Which one applies to an eviction?',
+          'Neither. The API server refuses to evict a Pod covered by two budgets, whatever they allow.',
           'kubectl get pdb shows both budgets. Delete one of them: kubectl delete pdb NAME',
         ],
         'allows-none': [
-          'With this budget, the next drain will hang, too.',
+          'With this budget, the next drain will also hang.',
           'kubectl get pdb web shows the number of ALLOWED DISRUPTIONS.',
           `kubectl patch pdb web --type=merge -p '{"spec":{"minAvailable":null,"maxUnavailable":1}}'`,
         ],

@@ -9,7 +9,7 @@ const ASK_HOLDER = [
   '--output=jsonpath={.spec.holderIdentity}',
 ]
 
-const END_HOLDER = 'Run lab term NODE/kube-scheduler, where NODE is the node that the lease names.'
+const END_HOLDER = 'Run lab term NODE/kube-scheduler, where NODE is the node that holds the lease.'
 
 export const lab = defineLab({
   id: 'lease-holders',
@@ -22,32 +22,32 @@ export const lab = defineLab({
   tasks: [
     {
       id: 'scheduler-holder',
-      title: 'Who holds the lease of the scheduler?',
+      title: "Which node holds the scheduler's Lease?",
       points: 1,
       kind: 'question',
       hints: holderHints('scheduler-holder', 'kube-scheduler'),
     },
     {
       id: 'controller-manager-holder',
-      title: 'Who holds the lease of the controller manager?',
+      title: "Which node holds the controller manager's Lease?",
       points: 1,
       kind: 'question',
       hints: holderHints('controller-manager-holder', 'kube-controller-manager'),
     },
     {
       id: 'transitions',
-      title: 'How often has the lease of the scheduler changed hands?',
+      title: "How many times has the scheduler's Lease changed hands?",
       points: 1,
       kind: 'question',
       hints: {
         unanswered: [
-          'The Lease object counts how often its holder changed. The table of kubectl get does not show that field.',
-          'Run kubectl -n kube-system get lease kube-scheduler -o yaml, and look at the fields of spec.',
+          'The Lease counts its holder changes, but the default kubectl get output does not show that field.',
+          'Run kubectl -n kube-system get lease kube-scheduler -o yaml and look under spec.',
           'The number is spec.leaseTransitions. Answer with: lab answer transitions NUMBER',
         ],
         'not-the-count': [
-          'The count is one of the fields of the Lease. Which one grows with each new holder?',
-          'spec.leaseTransitions counts the changes, not the holders: it is 0 as long as the first holder has the lease.',
+          'Which Lease field increases with each new holder?',
+          'spec.leaseTransitions counts handovers, so it is 0 for the first holder.',
           'lab answer transitions "$(kubectl -n kube-system get lease kube-scheduler -o jsonpath={.spec.leaseTransitions})"',
         ],
         '*': ['Answer with a whole number, such as 0.'],
@@ -55,40 +55,39 @@ export const lab = defineLab({
     },
     {
       id: 'move-the-lease',
-      title:
-        "Make the scheduler's lease move without a freeze, a network cut or a restart of a machine",
+      title: 'Make another scheduler take over without freezing, unplugging or rebooting anything',
       points: 2,
       kind: 'do',
       hints: {
         'leader-not-ended': [
           'The lease moves when its holder stops renewing it. What would make the holder stop?',
-          'Stop the scheduler process on the node that the lease names. The node itself keeps running.',
+          'Stop the scheduler process on the node that holds the lease. Leave the node itself running.',
           END_HOLDER,
         ],
         'standby-ended': [
-          'The scheduler that you stopped was a standby. Which scheduler holds the lease?',
+          'You stopped a standby. Which scheduler holds the lease?',
           'kubectl -n kube-system get lease kube-scheduler shows the holder. Stop that scheduler.',
           END_HOLDER,
         ],
         'lease-deleted': [
-          'The Lease object is only a record. The scheduler that held it is still running, and creates it again.',
-          'Do not delete the lease. Stop the process that the lease names.',
+          'The Lease is only a record. Its holder is still running and recreates it.',
+          'Do not delete the lease. Stop the process that holds it.',
           END_HOLDER,
         ],
         'mirror-pod-deleted': [
-          'A mirror Pod only shows a static Pod in the API. The kubelet runs the process from a file on the node.',
+          'A mirror Pod only represents a static Pod in the API. The kubelet runs the process from a manifest on the node.',
           'Stop the process on the node: with lab term, with ssh NODE pkill -x kube-scheduler, or by moving its manifest away.',
           END_HOLDER,
         ],
         'machine-lost': [
-          'You lost the whole machine, with its etcd member and its API server.',
-          'Power the machine on again, then stop only the scheduler that holds the lease.',
-          `First run lab power-on with the node that is off. ${END_HOLDER}`,
+          'You took down the whole node, including its etcd member and API server.',
+          'Power the node back on, then stop only the scheduler that holds the lease.',
+          `First run lab power-on for the node that is off. ${END_HOLDER}`,
         ],
         'no-takeover-yet': [
-          'The old holder has ended. Its lease has not expired yet, or no other scheduler has taken it yet.',
-          'Another scheduler takes the lease within 4 s after SIGTERM, or within 22 s after SIGKILL.',
-          'Wait, and watch: kubectl -n kube-system get lease kube-scheduler -w',
+          'The old leader has exited, but no standby has taken over yet.',
+          'A standby takes over within 5 s of a SIGTERM, or 22 s of a SIGKILL.',
+          'Wait and watch: kubectl -n kube-system get lease kube-scheduler -w',
         ],
         '*': [END_HOLDER],
       },
@@ -99,13 +98,13 @@ export const lab = defineLab({
 function holderHints(task: string, lease: string): Record<string, string[]> {
   return {
     unanswered: [
-      'The instance that leads has written its name into a Lease object in the namespace kube-system.',
+      'The leader writes its name into a Lease in the kube-system namespace.',
       'kubectl -n kube-system get leases prints the holders.',
       `kubectl -n kube-system get lease ${lease} shows the holder as NODE_UUID. Answer with: lab answer ${task} NODE`,
     ],
     'not-the-holder': [
       'All three instances are running, but the Lease names only one. Did you look at the right Lease?',
-      `Each component has its own Lease. The one that you need is named ${lease}.`,
+      `Each component has its own Lease. You need the one named ${lease}.`,
       `lab answer ${task} "$(kubectl -n kube-system get lease ${lease} -o jsonpath={.spec.holderIdentity})"`,
     ],
     '*': [`kubectl -n kube-system get lease ${lease}`],

@@ -8,18 +8,18 @@ import { PATIENCE_SECONDS } from './limits.ts'
 import { test } from './test-run.ts'
 
 const LOOK =
-  'kubectl logs -l app=controller --prefix shows what your program prints, and curl -s http://cp-1:8090/entries what the ledger has seen.'
+  "kubectl logs -l app=controller --prefix shows your controller's output, and curl -s http://cp-1:8090/entries shows what the ledger has seen."
 const STEP_DOWN = 'In lead, replace the first two lines of the loop with: write_lease || return'
 const TOKEN =
   'In lead, send the term with both requests: "next?token=$term" and "entries?token=$term&order=…"'
 const COMMON = {
   ...TEST_HINTS,
   'work-lost': [
-    `An order is lost after ${PATIENCE_SECONDS} s. How long does your standby wait before it takes the Lease? Does your leader need less than a second for an order?`,
+    `An order is lost after ${PATIENCE_SECONDS} s. How long does your standby wait before it takes the Lease? Can your leader book an order in under a second?`,
     LOOK,
-    'A Lease of 4 s leaves enough time. A token that is lower than an earlier one also stops all work.',
+    'A 4 s Lease leaves enough time. Also check your token: if it goes backwards, all work stops.',
   ],
-  '*': [LOOK, 'cp ~/starter.sh ~/controller gives you the starter again. Then run lab start.'],
+  '*': [LOOK, 'cp ~/starter.sh ~/controller restores the starter. Then run lab start.'],
 }
 
 export const lab = defineLab({
@@ -44,7 +44,7 @@ export const lab = defineLab({
     kind: 'this lab runs your program in the image halab.dev/shell, which is not built for kind',
   },
   tasks: [
-    { id: 'kill', title: 'Survive a leader that is killed', points: 1, kind: 'do', hints: COMMON },
+    { id: 'kill', title: 'Survive a leader crash', points: 1, kind: 'do', hints: COMMON },
     {
       id: 'cut',
       title: 'Survive a leader that is cut off from the API',
@@ -53,8 +53,8 @@ export const lab = defineLab({
       hints: {
         ...COMMON,
         'booked-twice': [
-          'What does your leader do when its request for the Lease gets no answer?',
-          'A leader must stop when it cannot renew its Lease, and not only when the API server refuses.',
+          'What does your leader do when its Lease request gets no response?',
+          'A leader must step down on any failed renewal, including a timeout.',
           STEP_DOWN,
         ],
       },
@@ -67,8 +67,8 @@ export const lab = defineLab({
       hints: {
         ...COMMON,
         'booked-twice': [
-          'No check in your program can stop a write that it has already sent. Only the ledger can refuse that write.',
-          'The ledger refuses a token that is lower than one that it has seen. Which number is higher for each new leader?',
+          'No check in your controller can stop a write it has already sent. Only the ledger can reject it.',
+          'The ledger rejects any token lower than the highest it has seen. Which number increases with each new leader?',
           `${STEP_DOWN}. ${TOKEN}`,
         ],
       },

@@ -1,9 +1,9 @@
 import { defineLab } from '../../src/grading/index.ts'
 
-const HOLDER = 'kubectl -n kube-system get lease kube-controller-manager names the holder.'
-const CUT = 'Run lab unplug NODE, where NODE is the node that the lease names now.'
+const HOLDER = 'kubectl -n kube-system get lease kube-controller-manager shows the holder.'
+const CUT = 'Run lab unplug NODE, where NODE is the node that now holds the lease.'
 const FREEZE =
-  'Run lab freeze NODE/kube-scheduler, wait until the lease names another node, then run lab thaw NODE/kube-scheduler'
+  'Run lab freeze NODE/kube-scheduler, wait until the lease moves to another node, then run lab thaw NODE/kube-scheduler'
 
 export const lab = defineLab({
   id: 'partitioned-leader',
@@ -16,8 +16,7 @@ export const lab = defineLab({
   tasks: [
     {
       id: 'cut-off',
-      title:
-        'Unplug the node of the leading controller manager, and wait until another process leads',
+      title: "Unplug the active controller manager's node and wait for a new leader",
       points: 2,
       kind: 'do',
       hints: {
@@ -27,43 +26,43 @@ export const lab = defineLab({
           CUT,
         ],
         'standby-cut': [
-          'The controller manager on the node that you unplugged is only a standby.',
+          'The controller manager on the node you unplugged is a standby.',
           HOLDER,
           CUT,
         ],
         'plugged-too-early': [
-          'You plugged the node in before its leader had given up, or before another controller manager had taken its place.',
+          'You plugged the node back in before the failover was complete.',
           'The leader gives up 10 to 12 s after the cut. Another one takes over 13 to 22 s after the cut.',
-          `${CUT} Leave it unplugged until the lease names another node.`,
+          `${CUT} Leave it unplugged until the lease moves to another node.`,
         ],
         'leader-killed': [
-          'You stopped the controller manager yourself. In this task, the leader must give up by itself, because it cannot reach other nodes.',
-          'Unplug the node, and do not touch its processes.',
+          'You stopped the controller manager yourself. In this task, the leader must exit on its own because it cannot reach the other nodes.',
+          'Unplug the node and leave its processes alone.',
           CUT,
         ],
         'machine-lost': [
-          'You powered the machine off. In this task, the machine must keep running, but without a network.',
-          'Run lab power-on NODE, wait until the node is Ready, then unplug the node of the current leader.',
+          'You powered the node off. In this task, it must keep running without a network.',
+          "Run lab power-on NODE, wait until the node is Ready, then unplug the current leader's node.",
           CUT,
         ],
         'not-isolated': [
-          'The leader still renews its lease, so it can still reach an API server whose etcd has a majority.',
+          'The leader is still renewing its lease, so it can still reach an API server whose etcd has a majority.',
           'Cut the node off from all other nodes: run lab unplug without --from.',
           CUT,
         ],
         'still-leading': [
-          'The leader tries again and again to renew its lease. It gives up when its renew deadline has passed.',
+          'The leader keeps retrying the renewal until its renew deadline.',
           'The leader gives up 10 to 12 s after the cut. Watch the map, or run lab evidence --kind process --follow',
           'Leave the node unplugged and wait.',
         ],
         'no-takeover-yet': [
           'The old leader has stopped. The other controller managers only see that its lease is no longer renewed.',
           'The other controller managers wait until they have seen no renewal for 15 s.',
-          'Wait, and watch: kubectl -n kube-system get lease kube-controller-manager -w',
+          'Wait and watch: kubectl -n kube-system get lease kube-controller-manager -w',
         ],
         'two-at-once': [
-          'A leader that is only cut off gives up before another one takes over. Was the old leader also frozen, or was its machine very busy?',
-          'Try again: plug the node in, wait until it is Ready, and unplug the node of the current leader.',
+          'A partitioned leader normally exits before another one takes over. Was it also frozen, or was its node overloaded?',
+          "Try again: plug the node in, wait until it is Ready, and unplug the current leader's node.",
           CUT,
         ],
         '*': [CUT],
@@ -71,88 +70,86 @@ export const lab = defineLab({
     },
     {
       id: 'stopped-before',
-      title: 'How many seconds apart were the takeover and the end of the old leader?',
+      title: "How many seconds passed between the old leader's exit and the takeover?",
       points: 1,
       kind: 'question',
       hints: {
         unanswered: [
-          'Both moments are in the evidence: when the old leader exited, and when the new one acquired the lease.',
-          'lab evidence --kind process shows the exit, and lab evidence --kind lease the acquisition, each with its time in seconds.',
-          'Subtract the time of the exit from the time of the acquisition, and answer: lab answer stopped-before NUMBER',
+          'Both times are in the evidence: when the old leader exited, and when the new one acquired the lease.',
+          'lab evidence --kind process shows the exit, and lab evidence --kind lease the acquisition, each with a timestamp in seconds.',
+          'Subtract the exit time from the acquisition time, then run: lab answer stopped-before NUMBER',
         ],
         'not-measured-yet': [
           'There is nothing to measure yet: cut the leader off first.',
-          'Do the previous task, then read both moments from the evidence.',
+          'Do the previous task, then read both times from the evidence.',
         ],
         'not-the-difference': [
-          'Take the first exit of the controller manager on the unplugged node. The kubelet restarts it, and the restarted process may exit, too.',
+          'Use the first controller manager exit on the unplugged node. The kubelet restarts it, so there may be later ones.',
           'lab evidence --kind process | grep controller-manager; lab evidence --kind lease | grep controller-manager',
-          'Take the time of the lease line that names the new holder, and subtract the time of the first exit after the cut.',
+          'Find the first exit after the cut, and subtract its timestamp from that of the lease line with the new holder.',
         ],
         '*': ['Answer with a number of seconds, such as 4.2.'],
       },
     },
     {
       id: 'plug-again',
-      title: 'Plug the node in again, and see all its components recover',
+      title: 'Plug the node back in and wait for it to recover',
       points: 1,
       kind: 'do',
       hints: {
-        'cut-first': [
-          'First unplug the node of the leading controller manager, as the first task asks.',
-        ],
+        'cut-first': ["Start with the first task: unplug the active controller manager's node."],
         'still-cut-off': ['The node is still unplugged.', 'lab plug NODE'],
         'not-back-yet': [
-          'First the etcd member on the node catches up, then its API server becomes ready, and then its controller manager runs as a standby.',
-          'After several crashes the kubelet waits before it starts a container again: 10 s, then 20 s.',
-          'Wait, and watch the map.',
+          'The node recovers in order: its etcd member catches up, its API server becomes ready, and its controller manager returns as a standby.',
+          'After repeated crashes, the kubelet backs off before restarting a container: 10 s, then 20 s.',
+          'Wait and watch the map.',
         ],
         '*': ['lab plug NODE'],
       },
     },
     {
       id: 'frozen-leader',
-      title: 'Freeze the leading scheduler until another process leads, then thaw it',
+      title: 'Freeze the active scheduler until another takes over, then thaw it',
       points: 2,
       kind: 'do',
       hints: {
         'leader-not-frozen': [
-          'This task is about the scheduler. Find out on which node the leading scheduler is running: kubectl -n kube-system get lease kube-scheduler',
-          'lab freeze NODE/kube-scheduler suspends the process (SIGSTOP), and is recorded as a fault.',
+          'This task is about the scheduler. Find the active one: kubectl -n kube-system get lease kube-scheduler',
+          'lab freeze NODE/kube-scheduler suspends the process with SIGSTOP and records the fault.',
           FREEZE,
         ],
         'standby-frozen': [
-          'The scheduler that you froze does not hold the lease.',
+          'You froze a standby.',
           'Thaw that scheduler, then find out which one holds the lease: kubectl -n kube-system get lease kube-scheduler',
           FREEZE,
         ],
         'not-lapsed-yet': [
           'The other schedulers do not know about the freeze. They wait until they have seen no renewal for 15 s.',
           'Watch: kubectl -n kube-system get lease kube-scheduler -w',
-          'Wait 13 to 22 s, until the lease names another node.',
+          'Wait 13 to 22 s, until the lease moves to another node.',
         ],
         'thawed-too-early': [
           'You thawed the scheduler while it still held the lease, so it renewed the lease and stayed the leader.',
-          'Leave the leading scheduler frozen until the lease names another node. That takes 13 to 22 s.',
+          'Leave the active scheduler frozen until the lease moves to another node. That takes 13 to 22 s.',
           FREEZE,
         ],
         'still-frozen': [
-          'Another scheduler leads now, and the frozen one does not know that. Thaw it.',
-          'Use lab thaw with the node on which you froze the scheduler.',
+          'Another scheduler has taken over, and the frozen one does not know it. Thaw it.',
+          'Run lab thaw on the scheduler you froze.',
           'lab thaw NODE/kube-scheduler',
         ],
         'believes-still': [
-          'Two schedulers now believe that they are the leader. Wait until the old one notices that it is not.',
-          'The old scheduler gives up when its renew deadline has passed: at most 10 s after the thaw.',
+          'Two schedulers now think they are the leader. Wait for the old one to exit.',
+          'The old scheduler gives up at its renew deadline, at most 10 s after the thaw.',
         ],
         'ended-by-signal': [
-          'You killed the frozen scheduler, so it never noticed that it had been replaced.',
-          'Freeze the scheduler that leads now, and thaw it when another one leads.',
+          'You killed the frozen scheduler, so it never got to resume.',
+          'Freeze the current leader, and thaw it once another scheduler takes over.',
           FREEZE,
         ],
         'frozen-too-long': [
-          'The kubelet probes its containers, and restarts one that does not answer for two minutes.',
-          'Freeze the scheduler that leads now, and thaw it as soon as another one leads.',
+          'The kubelet restarts a scheduler that fails its liveness probe for two minutes.',
+          'Freeze the current leader, and thaw it as soon as another scheduler takes over.',
           FREEZE,
         ],
         '*': [FREEZE],
@@ -165,15 +162,15 @@ export const lab = defineLab({
       kind: 'question',
       hints: {
         unanswered: [
-          'Measure from the thaw until the same scheduler exited. Both moments are in the evidence.',
-          'lab evidence --kind fault shows the thaw, and lab evidence --kind process the exit, each with its time in seconds.',
-          'Subtract the time of the thaw from the time of the exit, and answer: lab answer two-leaders NUMBER',
+          "Measure from the thaw to that scheduler's exit. Both times are in the evidence.",
+          'lab evidence --kind fault shows the thaw, and lab evidence --kind process the exit, each with a timestamp in seconds.',
+          'Subtract the thaw time from the exit time, then run: lab answer two-leaders NUMBER',
         ],
         'not-measured-yet': ['Do the previous task first.'],
         'not-the-difference': [
-          'Count from the thaw, not from the freeze, until the thawed process exited.',
+          'Start counting at the thaw rather than the freeze, and stop when that process exits.',
           'lab evidence --kind fault | tail -n 1; lab evidence --kind process | grep scheduler | tail -n 3',
-          'Take the time of the exit, and subtract the time of the fault line with phase=end.',
+          'Subtract the timestamp of the phase=end fault line from the exit time.',
         ],
         '*': ['Answer with a number of seconds, such as 4.2.'],
       },

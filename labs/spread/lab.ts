@@ -2,7 +2,7 @@ import { type SetupContext, defineLab } from '../../src/grading/index.ts'
 import { zonesOf } from './zones.ts'
 
 /** How to repeat the rollout. A failed rollout does not count any more after a complete rollback. */
-const AGAIN = `Run kubectl patch deployment web -p '{"spec":{"strategy":{"rollingUpdate":{"maxSurge":0,"maxUnavailable":1}}}}', then kubectl set image deployment/web web=halab.dev/web:1. When that is rolled out, set the image to halab.dev/web:2 in the same way.`
+const AGAIN = `Run kubectl patch deployment web -p '{"spec":{"strategy":{"rollingUpdate":{"maxSurge":0,"maxUnavailable":1}}}}', then kubectl set image deployment/web web=halab.dev/web:1. When that rollout finishes, set the image to halab.dev/web:2 in the same way.`
 
 export const lab = defineLab({
   id: 'spread',
@@ -16,39 +16,38 @@ export const lab = defineLab({
   tasks: [
     {
       id: 'rolled-out',
-      title:
-        'Roll out halab.dev/web:2 to web, with a Pod on each worker and at least three Pods ready all the time',
+      title: 'Roll out halab.dev/web:2 with one Pod per worker, keeping at least three Pods ready',
       points: 2,
       kind: 'do',
       hints: {
         'not-begun': [
-          'The Deployment named web still runs version 1.',
+          'The web Deployment still runs version 1.',
           'kubectl set image deployment/web web=halab.dev/web:2',
           `First kubectl patch deployment web -p '{"spec":{"strategy":{"rollingUpdate":{"maxSurge":0,"maxUnavailable":1}}}}', then set the image.`,
         ],
         stuck: [
-          'A Pod of the new version is Pending. Which worker could run it, as long as each worker has an old Pod?',
-          'kubectl describe pod NAME shows why it is Pending. An old Pod must be removed first. Which setting forbids that?',
+          'A new Pod is Pending. Where could it run while every worker has an old Pod?',
+          'kubectl describe pod NAME shows why it is Pending. An old Pod must be removed first. Which setting prevents that?',
           `Run kubectl patch deployment web -p '{"spec":{"strategy":{"rollingUpdate":{"maxSurge":0,"maxUnavailable":1}}}}'`,
         ],
         undone: [
-          'The Deployment named web runs another version again. The new version never ran on all workers.',
-          'Why did the rollout not continue? Which worker could run a new Pod, as long as each worker has an old one?',
-          `kubectl patch deployment web -p '{"spec":{"strategy":{"rollingUpdate":{"maxSurge":0,"maxUnavailable":1}}}}', then set the image once more.`,
+          'The web Deployment was switched to another version before the rollout finished.',
+          'Why did the rollout stall? Where could a new Pod run while every worker has an old one?',
+          `kubectl patch deployment web -p '{"spec":{"strategy":{"rollingUpdate":{"maxSurge":0,"maxUnavailable":1}}}}', then set the image again.`,
         ],
         together: [
-          'The new version is running, but one of the workers has no Pod of it.',
+          'The new version is running, but one worker has no web Pod.',
           'The anti-affinity keeps the Pods on different workers, and the taint keeps them off cp-1. Do not change either of them.',
           'Undo your change with kubectl rollout undo deployment/web --to-revision=1. Change the strategy instead: maxSurge 0, maxUnavailable 1. Then set the image again.',
         ],
         'too-few-ready': [
-          'For a while fewer than three Pods of web were ready.',
+          'For a while, fewer than three web Pods were ready.',
           'The Deployment replaces one Pod at a time if its strategy allows that.',
           AGAIN,
         ],
         'scaled-down': [
           'You made room by running fewer Pods. You would have to do that by hand for every update.',
-          'Which field of the Deployment lets every rolling update run one Pod less for a moment?',
+          'Which Deployment field lets a rolling update briefly run one Pod short?',
           `First run kubectl scale deployment web --replicas=4. ${AGAIN}`,
         ],
         recreated: [
@@ -62,7 +61,7 @@ export const lab = defineLab({
     },
     {
       id: 'even',
-      title: 'Get two of shop’s four Pods into each zone, with at least three ready all the time',
+      title: 'Get two shop Pods into each zone, keeping at least three ready',
       points: 2,
       kind: 'do',
       hints: {
@@ -72,12 +71,12 @@ export const lab = defineLab({
           'Add topologySpreadConstraints to the Pod template: maxSkew 1, topologyKey topology.kubernetes.io/zone, whenUnsatisfiable DoNotSchedule, labelSelector app: shop, matchLabelKeys [pod-template-hash].',
         ],
         'too-few-ready': [
-          'The Pods are evenly spread now, but for a while fewer than three were ready.',
-          'If you change the Pod template, a Deployment with the strategy RollingUpdate replaces its Pods one by one.',
+          'The Pods are evenly spread now, but for a while, fewer than three were ready.',
+          'If you change the Pod template, a Deployment with the RollingUpdate strategy replaces its Pods one by one.',
           'Start again: if the Pod template has topologySpreadConstraints, remove them. Cordon both workers of one zone, run kubectl rollout restart deployment/shop, and uncordon the workers when the rollout is complete. Then add the constraints.',
         ],
         'scaled-down': [
-          'The task needs four Pods of shop.',
+          'The task needs four shop Pods.',
           'kubectl scale deployment shop --replicas=4',
         ],
         '*': [
@@ -87,34 +86,32 @@ export const lab = defineLab({
     },
     {
       id: 'zone-lost',
-      title: 'Power off the zone with the most Pods of shop, with two Pods left in the other one',
+      title: 'Power off the zone with the most shop Pods, leaving two running in the other',
       points: 1,
       kind: 'do',
       hints: {
         'no-zone-lost': [
-          'In this lab, a zone is lost when none of its machines has power.',
+          'In this lab, a zone is lost when all of its workers are powered off.',
           'kubectl get nodes -L topology.kubernetes.io/zone',
-          'Spread the Pods of shop first. Then run lab power-off for both workers of one zone.',
+          'Spread the shop Pods first. Then run lab power-off for both workers of one zone.',
         ],
         'one-worker-only': [
           'One of the two workers in that zone is still running.',
           'kubectl get nodes -L topology.kubernetes.io/zone',
-          'Run lab power-off for the other worker, too.',
+          'Run lab power-off for the other worker as well.',
         ],
         'nothing-left': [
-          'Fewer than two Pods of shop were outside of the lost zone.',
-          'Run lab power-on for both workers, and spread the Pods of shop over the zones first.',
-          'The hints of the previous task show how. Then power off a zone again.',
+          'Fewer than two shop Pods were outside the lost zone.',
+          'Run lab power-on for both workers, and spread the shop Pods across the zones first.',
+          "The previous task's hints show how. Then power off a zone again.",
         ],
         'not-the-worst': [
-          'The zone that you powered off ran fewer Pods of shop than the other zone.',
+          'The zone you powered off ran fewer shop Pods than the other zone.',
           'kubectl get pods -l app=shop -o wide',
-          'Run lab power-on for both workers. Then power off the zone with more Pods, or spread the Pods of shop first.',
+          'Run lab power-on for both workers. Then power off the zone with more Pods, or spread the shop Pods first.',
         ],
         'not-long-enough': ['Leave both workers off for ten seconds.', 'Wait.'],
-        '*': [
-          'Spread the Pods of shop evenly, then run lab power-off for both workers of one zone.',
-        ],
+        '*': ['Spread the shop Pods evenly, then run lab power-off for both workers of one zone.'],
       },
     },
   ],
