@@ -8,7 +8,7 @@ import type { Page } from '@playwright/test'
 import { readCourse } from '../src/course/check/course.ts'
 import { checkoutDir } from '../src/lib/paths.ts'
 import { isKindLab } from '../src/site/modules.ts'
-import { formerText } from '../src/site/questions/former-options.ts'
+import { formerTexts } from '../src/site/questions/former-options.ts'
 import { partsOf } from '../src/wire/lesson-parts.ts'
 import type { ProgressFile } from '../src/wire/server-api.ts'
 import { type Halab, startHalab } from './support/halab.ts'
@@ -75,7 +75,7 @@ test('every prediction is still in a part of its lesson, with the same right ans
       .flatMap(({ elements }) => elements)
       .filter(({ attributes }) => attributes['id'] === id)
       .map(({ attributes }) => String(attributes['answer']))
-      .every((answer) => (formerText(answer) ?? answer) !== choice),
+      .every((answer) => !`${answer}\n${formerTexts(answer) ?? ''}`.split('\n').includes(choice)),
   )
   expect(lost).toEqual([])
 })

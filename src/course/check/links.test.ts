@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { checkoutDir } from '../../lib/paths.ts'
+import formerHeadings from '../../site/navigation/former-headings.json' with { type: 'json' }
 import { readCourse } from './course.ts'
 import { anchorsIn } from './testing/anchors.ts'
 
@@ -13,9 +14,10 @@ const pages = await Promise.all(
   })),
 )
 
-const targets = new Set(
-  pages.flatMap(({ path, text }) => [path, ...anchorsIn(text).map((anchor) => path + anchor)]),
-)
+const targets = new Set([
+  '/playground/',
+  ...pages.flatMap(({ path, text }) => [path, ...anchorsIn(text).map((anchor) => path + anchor)]),
+])
 
 test('every link between lessons has a target', () => {
   const links = pages.flatMap(({ path, text }) =>
@@ -26,6 +28,13 @@ test('every link between lessons has a target', () => {
   )
   expect(links.length).toBeGreaterThan(0)
   expect(links.filter(({ to }) => !targets.has(to))).toEqual([])
+})
+
+test('every renamed heading has a target', () => {
+  const present = Object.entries(formerHeadings).flatMap(([id, renamed]) =>
+    Object.values(renamed).map((anchor) => `/${id}/${anchor}`),
+  )
+  expect(present.filter((to) => !targets.has(to))).toEqual([])
 })
 
 test('links to the documentation of etcd name the version that the labs run', async () => {
