@@ -35,8 +35,9 @@ export const MAY_IMPORT = {
     'src/evidence/debriefing/index.ts',
     'src/evidence/debriefing/exercise.ts',
     'src/evidence/users',
-    // Figures show the timers and ports of the labs. Only the build reads this file.
-    'src/lab/blueprint/facts.ts',
+    // Figures and downloads show what the labs run. Only the build reads these files.
+    ...['balancer', 'facts', 'layout'].map((name) => `src/lab/blueprint/${name}.ts`),
+    'labs/watch-it/control-plane.yml',
     // The form of the design review judges a design without a lab, by the rules of that lab.
     'labs/design-review/rules/index.ts',
   ],
@@ -119,6 +120,7 @@ export const MAY_IMPORT = {
   // `run-block.ts` and `question.ts` define how the page reads a lesson's code blocks and questions, and the tests of
   // the lessons must read them in the same way. For everything else, these tests use a lab's API and terminals.
   'src/course/check': [
+    'src/evidence/recording/index.ts',
     'src/site/run-block.ts',
     'src/site/questions/question.ts',
     'src/lab/engines/types.ts',
@@ -195,7 +197,8 @@ const TESTS = '[.]test[.]ts$'
 /** Files with one of these words in their path support tests. Every test may import them. */
 const TEST_SUPPORT = 'fake|fixture|testing'
 /** @param {string} path */
-const start = (path) => `^${path.replaceAll('.', '[.]')}${/[.](ts|mjs)$/.test(path) ? '$' : '/'}`
+const start = (path) =>
+  `^${path.replaceAll('.', '[.]')}${/[.](ts|mjs|yml)$/.test(path) ? '$' : '/'}`
 /** @param {string} path */
 const folderOf = (path) => FOLDERS.findLast((folder) => path.startsWith(folder)) ?? path
 /** The folders inside `folder` that have rules of their own. @param {string} folder */

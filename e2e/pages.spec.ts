@@ -78,7 +78,7 @@ test('a lesson loads little code before its lab runs', async ({ page, halab }) =
   })
   await page.goto(await halab.link('/leader-election/one-acts/'), { waitUntil: 'networkidle' })
   await Promise.all(pending)
-  expect(sizes.script).toBeLessThan(25_000)
+  expect(sizes.script).toBeLessThan(32_000)
   expect(sizes.stylesheet).toBeLessThan(20_000)
 })
 

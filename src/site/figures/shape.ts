@@ -16,18 +16,23 @@ export interface Area extends Point {
   readonly height: number
 }
 
-export interface Figure {
-  readonly title: string
-  /** The text alternative: what a reader who cannot see the figure needs to know. */
-  readonly about: string
-  /** One caption for each step of a sequence. The shapes of step 1 have `data-step="1"`. */
-  readonly steps: readonly string[]
+export interface Drawing {
   readonly width: number
   readonly height: number
   readonly shapes: readonly Shape[]
 }
 
-/** Width of every figure. A phone shows it at 90 % and the column beside a lab at 110 %, so one layout serves both. */
+export interface Figure extends Drawing {
+  readonly title: string
+  /** The text alternative: what a reader who cannot see the figure needs to know. */
+  readonly about: string
+  /** One caption for each step of a sequence. The shapes of step 1 have `data-step="1"`. */
+  readonly steps: readonly string[]
+  /** A poster is too wide for a phone, and has a second layout. Only posters have links. */
+  readonly narrow?: Drawing
+}
+
+/** Width of every figure but a poster. A phone shows it at 90 % and the column beside a lab at 110 %, so one layout serves both. */
 export const WIDTH = 400
 
 export function shape(
@@ -60,8 +65,17 @@ export function markup(node: Shape | string): string {
 const escaped = (text: string): string => text.replace(/[&<>"]/g, (c) => `&#${c.charCodeAt(0)};`)
 
 /** The figure as an element of a page, whose style sheet has the colours. */
-export function inline({ title, about, width, height, shapes }: Figure): Shape {
+export function inline({ title, about, narrow, width, height, shapes }: Figure): Shape {
   const label = `${title}. ${about}`.replaceAll('`', '')
-  const viewBox = pathOf(0, 0, width, height)
-  return shape('svg', { viewBox, role: 'img', 'aria-label': label }, ...shapes)
+  // A screen reader would hide the links inside an image.
+  const role = narrow ? 'group' : 'img'
+  return shape(
+    'svg',
+    { viewBox: pathOf(0, 0, width, height), role, 'aria-label': label },
+    ...shapes,
+  )
 }
+
+/** Puts `root`, which ends with a slash, in front of the links in a figure's markup. */
+export const linkedFrom = (root: string, svg: string): string =>
+  svg.replaceAll('<a href="/', () => `<a href="${escaped(root)}`)

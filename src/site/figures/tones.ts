@@ -1,5 +1,6 @@
 /** The colours of figures. They are the map's: a member keeps its colour, and green, amber and red mean a state. */
-export type Tone = 'plain' | 'idle' | 'ok' | 'warn' | 'bad' | 'lead' | 'c1' | 'c2' | 'c3' | 'c5'
+export type Tone =
+  'plain' | 'idle' | 'ok' | 'warn' | 'bad' | 'lead' | 'c1' | 'c2' | 'c3' | 'c4' | 'c5'
 
 interface Paint {
   readonly line: string
@@ -25,11 +26,12 @@ export const PAINT: Readonly<Record<Tone, Paint>> = {
   c1: family('c1'),
   c2: family('c2'),
   c3: family('c3'),
+  c4: family('c4'),
   c5: family('c5'),
 }
 
 /** The colour that the map gives the machine which this name mentions. */
 export function toneOfMachine(name: string): Tone {
-  const n = /\b(?:cp|etcd)-([123])\b/.exec(name)?.[1]
+  const n = /\b(?:cp|etcd)-([1-4])\b/.exec(name)?.[1]
   return n === undefined ? 'c5' : (`c${n}` as Tone)
 }

@@ -1,22 +1,8 @@
-/** Search in Pagefind's index. Its code loads when the dialog is opened for the first time. */
-interface Hit {
-  readonly url: string
-  readonly plain_excerpt?: string
-  readonly excerpt: string
-  readonly meta: { readonly title?: string }
-}
-interface Pagefind {
-  debouncedSearch(
-    term: string,
-    options: { filters: object },
-  ): Promise<{ results: readonly { data(): Promise<Hit> }[] } | null>
-}
-
-const SHOWN = 8
+/** The search dialog. What it searches with loads when it is opened for the first time. */
+import type { Hit } from './hits.ts'
 
 class CourseSearch extends HTMLElement {
   #abort: AbortController | undefined
-  #pagefind: Promise<Pagefind> | undefined
 
   connectedCallback() {
     this.#abort = new AbortController()
@@ -28,6 +14,8 @@ class CourseSearch extends HTMLElement {
     this.#input?.form?.addEventListener('submit', (event) => void this.#goToFirst(event), {
       signal,
     })
+    // A link to a heading of the open page swaps no page.
+    this.querySelector('.hits')?.addEventListener('click', () => this.#dialog?.close(), { signal })
     const close = this.querySelector('.close')
     close?.addEventListener('click', () => this.#dialog?.close(), { signal })
     document.addEventListener('keydown', (event) => this.#onKey(event), { signal })
@@ -49,9 +37,8 @@ class CourseSearch extends HTMLElement {
   #open() {
     this.#dialog?.showModal()
     this.#input?.focus()
-    // Every page loads this file, and `onSite` would add another one.
-    const index = `${import.meta.env.BASE_URL}pagefind/pagefind.js`
-    this.#pagefind ??= import(/* @vite-ignore */ index) as Promise<Pagefind>
+    // A failure is reported by the first search.
+    import('./hits.ts').catch(() => {})
   }
 
   #onKey(event: KeyboardEvent) {
@@ -77,17 +64,14 @@ class CourseSearch extends HTMLElement {
     const term = this.#input?.value.trim() ?? ''
     const count = this.querySelector('.count')
     const list = this.querySelector('.hits')
-    if (!count || !list || !this.#pagefind) return false
+    if (!count || !list) return false
     try {
+      const { search } = await import('./hits.ts')
       // In the manual, only the manual is searched.
-      const filters = document.getElementById('manual') ? { part: 'manual' } : {}
-      const found = await (await this.#pagefind).debouncedSearch(term, { filters })
-      if (!found) return false // A later key press has started another search.
-      const hits = await Promise.all(found.results.slice(0, SHOWN).map((result) => result.data()))
-      // Lessons come before the manual.
-      hits.sort((a, b) => +a.url.includes('/manual/') - +b.url.includes('/manual/'))
-      count.textContent = term === '' ? '' : words(found.results.length, term)
-      list.replaceChildren(...hits.map(item))
+      const found = await search(term, document.getElementById('manual') ? 'manual' : 'all')
+      if (!found) return false
+      count.textContent = term === '' ? '' : words(found.count, term)
+      list.replaceChildren(...found.hits.map(item))
       return true
     } catch {
       count.textContent = 'The search index could not be loaded. It exists only in the built site.'
@@ -105,9 +89,9 @@ function item(hit: Hit): HTMLLIElement {
   const link = document.createElement('a')
   link.href = hit.url
   const title = document.createElement('strong')
-  title.textContent = hit.meta.title ?? hit.url
+  title.textContent = hit.title
   const excerpt = document.createElement('span')
-  excerpt.textContent = hit.plain_excerpt ?? hit.excerpt.replaceAll(/<\/?mark>/g, '')
+  excerpt.textContent = hit.excerpt
   link.append(title, excerpt)
   entry.append(link)
   return entry

@@ -1,0 +1,36 @@
+/** What a reader comes back for: the runbook through the search, and the files. */
+import { expect, test } from './support/test.ts'
+
+test('a pasted message and a topic both lead to their entry', async ({ page, halab }) => {
+  await page.goto(await halab.link('/'))
+  for (const [term, anchor] of [
+    [
+      'E1230 03:02:11.1 1 leaderelection.go:436] Error retrieving lease lock err="Get \\"https://10.0.3.7:6443/apis\\""',
+      'leader-election-lost',
+    ],
+    ['FlowSchema', '429-too-many-requests'],
+    ['priority and fairness', '429-too-many-requests'],
+    ['preemption', 'preempted-by-pod'],
+  ] as const) {
+    await page.keyboard.press('Control+k')
+    await page.getByRole('searchbox').fill(term)
+    await page.locator(`.hits li:nth-child(-n+3) a[href="/production/runbook/#${anchor}"]`).click()
+    await expect(page.getByRole('dialog')).toBeHidden()
+    await expect(page.locator(`[id="${anchor}"]`)).toBeInViewport()
+  }
+})
+
+test('every file can be downloaded', async ({ page, halab }) => {
+  await page.goto(await halab.link('/production/downloads/'))
+  const links = await page.locator('main a[download]').all()
+  expect(links).toHaveLength(7)
+  for (const link of links) {
+    const saving = page.waitForEvent('download')
+    await link.click()
+    const saved = await saving
+    expect([saved.suggestedFilename(), await saved.failure()]).toEqual([
+      await link.innerText(),
+      null,
+    ])
+  }
+})
