@@ -39,7 +39,7 @@ test.describe('the playground', { tag: '@all-pages' }, () => {
     await page.keyboard.press('Space')
     await expect(result(page)).toContainText('1 of 4 etcd members')
     await expect(page.locator('.play-memory')).not.toHaveText(memory)
-    await expect(page.getByRole('table', { name: 'Machines' })).toContainText('cp-4')
+    await expect(page.getByRole('img', { name: /^Machines/ })).toContainText('cp-4')
 
     const query = 'control-planes=4&etcd=external&members=4&addons=knative'
     await enter(page, page.getByRole('button', { name: 'Copy link' }))

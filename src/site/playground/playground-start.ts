@@ -1,12 +1,14 @@
-/** The dock of the playground while no cluster runs: the machines of the choice, and the button that starts them. */
+/** The dock of the playground while no cluster runs: a drawing of the choice, and the button that starts them. */
 import { PLAYGROUND } from '../../wire/lab.ts'
-import { type Choice, refusalsOf } from '../../wire/playground/index.ts'
+import { refusalsOf } from '../../wire/playground/index.ts'
 import { otherRun } from '../dock/other-run.ts'
-import { button, el, setWords } from '../elements/dom.ts'
+import { button, el, setWords, svg } from '../elements/dom.ts'
 import { errorBlock } from '../elements/error-block.ts'
+import { type Shape, inline } from '../figures/shape.ts'
 import { labState } from '../lab-state/store.ts'
+import { drawingOf } from './drawing.ts'
 import { type Plan, followPlan, startChoice } from './plan.ts'
-import { machinesOf, memoryWords } from './words.ts'
+import { memoryWords } from './words.ts'
 
 /** The dock makes a new element whenever a run has ended, or the other runs have changed. */
 class PlaygroundStart extends HTMLElement {
@@ -69,32 +71,15 @@ class PlaygroundStart extends HTMLElement {
     this.#cluster.replaceChildren(
       el('h2', {}, isEmpty ? 'Your machines' : 'Your cluster'),
       el('p', {}, about),
-      machineTable(choice),
+      el('div', { class: 'play-drawing', translate: 'no' }, elementOf(inline(drawingOf(choice)))),
     )
   }
 }
 
-function machineTable(choice: Choice): HTMLElement {
-  const { zones, rows } = machinesOf(choice)
-  const machine = (name: string) => [
-    el('span', { 'data-machine': name, translate: 'no' }, name),
-    ' ',
-  ]
-  const head = zones.map((zone) => el('th', { scope: 'col', translate: 'no' }, zone))
-  const body = rows.map((row) =>
-    el(
-      'tr',
-      {},
-      el('th', { scope: 'row' }, row.label),
-      ...row.zones.map((names) => el('td', {}, ...names.flatMap(machine))),
-    ),
-  )
-  return el(
-    'table',
-    { class: 'play-machines', 'aria-label': 'Machines' },
-    zones.length > 1 && el('thead', {}, el('tr', {}, el('td'), ...head)),
-    el('tbody', {}, ...body),
-  )
+function elementOf(node: Shape | string): Node | string {
+  return typeof node === 'string'
+    ? node
+    : svg(node.tag, node.attributes, ...node.children.map(elementOf))
 }
 
 customElements.define('playground-start', PlaygroundStart)

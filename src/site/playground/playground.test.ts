@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { choiceQuery, DEFAULT_CHOICE, readChoice, refusalsOf } from '../../wire/playground/index.ts'
 import { pathWith, readAddress } from './address.ts'
+import { drawingOf } from './drawing.ts'
 import { changedChoice } from './fields.ts'
 import { lessonLink } from './lesson-link.ts'
 import { lossesOf, machinesOf } from './words.ts'
@@ -50,20 +51,9 @@ test.each(['', '1.5', '-3'])(
 
 test('machines are listed by zone, and each kind with the losses that it survives', () => {
   const choice = readChoice('workers=0&zones=2&etcd=external&members=5')
-  expect(machinesOf(choice)).toEqual({
-    zones: ['zone-a', 'zone-b'],
-    rows: [
-      { label: 'Load balancers', zones: [['lb-1'], []] },
-      { label: 'Control planes', zones: [['cp-1', 'cp-3'], ['cp-2']] },
-      {
-        label: 'etcd',
-        zones: [
-          ['etcd-1', 'etcd-3', 'etcd-5'],
-          ['etcd-2', 'etcd-4'],
-        ],
-      },
-    ],
-  })
+  expect(drawingOf(choice).about).toBe(
+    'Load balancers: lb-1 in zone-a. Control planes: cp-1 in zone-a, cp-2 in zone-b, cp-3 in zone-a. etcd members: etcd-1 in zone-a, etcd-2 in zone-b, etcd-3 in zone-a, etcd-4 in zone-b, etcd-5 in zone-a.',
+  )
   expect(lossesOf(choice).map(({ may, of }) => `${may}/${of}`)).toEqual([
     '2/3',
     '2/5',

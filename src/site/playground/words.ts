@@ -1,4 +1,4 @@
-/** Describes a possible choice: its machines, its cost, and the failures that it survives. All functions are pure. */
+/** Describes a possible choice: its cost and the failures that it survives. All functions are pure. */
 import { counted } from '../../lib/words.ts'
 import {
   type Choice,
@@ -6,7 +6,6 @@ import {
   DEFAULT_CHOICE,
   memoryBytesOf,
   survivalOf,
-  zoneOf,
 } from '../../wire/playground/index.ts'
 
 export const memoryWords = (choice: Choice): string =>
@@ -38,31 +37,4 @@ export function survivalWords(choice: Choice): string {
 export function timersWords(choice: Choice): string {
   const { length } = CHOICE_TIMERS.filter(([field]) => choice[field] !== DEFAULT_CHOICE[field])
   return length === 0 ? 'Kubernetes’ defaults' : `${length} changed`
-}
-
-interface MachineRow {
-  readonly label: string
-  /** The names of the machines in each zone. */
-  readonly zones: readonly (readonly string[])[]
-}
-
-/** The zones, and a row for each kind of machine that the cluster has. */
-export function machinesOf(choice: Choice): { zones: readonly string[]; rows: MachineRow[] } {
-  const named = (prefix: string, length: number) =>
-    Array.from({ length }, (_, i) => `${prefix}-${i + 1}`)
-  const zones = named('cp', choice.zones).map((node) => zoneOf(node, choice))
-  const isStacked = choice.etcd === 'stacked'
-  const kinds = [
-    ['Load balancers', named('lb', choice.balancers)],
-    [isStacked ? 'Control planes, with etcd' : 'Control planes', named('cp', choice.controlPlanes)],
-    ['etcd', named('etcd', isStacked ? 0 : choice.members)],
-    ['Workers', named('w', choice.workers)],
-  ] as const
-  const rows = kinds
-    .filter(([, nodes]) => nodes.length > 0)
-    .map(([label, nodes]) => ({
-      label,
-      zones: zones.map((zone) => nodes.filter((node) => zoneOf(node, choice) === zone)),
-    }))
-  return { zones, rows }
 }
