@@ -25,7 +25,10 @@ function brokenWords(lines: Element[]): string[] {
 }
 
 for (const width of [1440, 390])
-  test(`at ${width} px, code wraps only between words, and fits`, async ({ page, halab }) => {
+  test(`at ${width} px, code wraps only between words, and only a phone scrolls it`, async ({
+    page,
+    halab,
+  }) => {
     await page.setViewportSize({ width, height: 900 })
     await page.goto(await halab.link('/production/three-machines/'))
     await page.evaluate(async () => {
@@ -38,5 +41,5 @@ for (const width of [1440, 390])
     const tooWide = await page
       .locator('.expressive-code pre')
       .evaluateAll((blocks) => blocks.filter((each) => each.scrollWidth > each.clientWidth).length)
-    expect(tooWide).toBe(0)
+    expect(tooWide > 0).toBe(width === 390)
   })

@@ -26,3 +26,17 @@ test('a short name with a hyphen is not wrapped, but a command is', async () => 
   const whole = (await served(page, 'text/html')).matchAll(/data-whole>([^<]*)/g)
   expect([...whole].map(([, name]) => name)).toEqual(['cp-1'])
 })
+
+test('the cells of a table of sentences know their columns, and a table of numbers stays as it is', async () => {
+  const head = '<tr><th>part</th><th align="left">its <code>"job"</code></th><th>if lost</th></tr>'
+  const table = (last: string) =>
+    `<table>${head}<tr><td>a</td><td>b</td><td>${last}</td></tr></table>`
+  const prose = await served(table('word '.repeat(20)), 'text/html')
+  expect(prose).toContain('<table data-stacked tabindex="0">')
+  expect(prose.match(/(?<=data-column=")[^"]*/g)).toEqual([
+    'part',
+    'its &quot;job&quot;',
+    'if lost',
+  ])
+  expect(await served(table('3'), 'text/html')).not.toContain('data-')
+})
