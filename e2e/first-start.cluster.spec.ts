@@ -23,6 +23,7 @@ test('the course can be used at once, and a lab starts by itself when its progra
   await replay.getByRole('button', { name: 'Pause' }).click()
 
   // The reader asks for the lab in the list of lessons, and then opens its lesson.
+  await page.locator('.course summary').first().click()
   const row = page.locator('.course li').filter({ hasText: 'Welcome' })
   await row.getByRole('button', { name: /^Start lab/ }).click()
   await expect(row.getByRole('status')).toHaveText(/^The installation failed/)

@@ -91,6 +91,7 @@ test(
 test('a learner who waits in the list of lessons can stop', async ({ page, halab, complaints }) => {
   await fillMachine(page)
   await page.goto(await halab.link('/'))
+  await page.locator('.course summary').first().click()
   const row = page.locator('.course li').filter({ hasText: 'Welcome' })
   await row.getByRole('button', { name: /^Start lab/ }).click()
   await expect(row.getByRole('status')).toHaveText(/^You are number 3/)

@@ -74,6 +74,7 @@ test('the added lesson is beside halab’s', { tag: '@all-pages' }, async ({ pag
   const titles = page.locator('.course .title')
   await expect(titles.first()).toHaveText('Welcome')
   await expect(titles.last()).toHaveText('My lab')
+  await page.locator('.course summary').first().click()
   await titles.first().click()
   await expect(page.locator('h1')).toHaveText('Welcome')
   await expect(page.getByRole('button', { name: 'Run in workstation' }).first()).toBeVisible()

@@ -70,7 +70,7 @@ async function card(browser: Browser, halab: Halab) {
   await open(page, halab, '/')
   await page.addStyleTag({
     content: `
-      .header, .way-in, .course, .begin, .to-routes, .to-replays, .hero + * { display: none !important }
+      .header, .way-in, .course, .begin, .needs, .at-work, .hero + * { display: none !important }
       .main-frame, .sl-container, .content-panel { max-width: none !important; padding: 0 !important }
       .hero { height: 630px; padding: 0 56px !important; grid-template-columns: 400px 640px !important; gap: 48px !important }
       .hero h1 { font-size: 50px !important }`,

@@ -10,6 +10,7 @@ test('a lab can be started from the lesson list, which shows when it is running'
 }) => {
   test.setTimeout(2 * READY_MS)
   await page.goto(await halab.link('/'))
+  await page.locator('.course summary').first().click()
   const row = page.locator('.course li').filter({ hasText: 'Welcome' })
   await row.getByRole('button', { name: /^Start lab: Welcome/ }).click()
   await expect(row.getByRole('button')).toBeHidden()
@@ -37,6 +38,7 @@ test('the reason why a lab could not start is shown next to its lesson', async (
       : route.continue(),
   )
   await page.goto(await halab.link('/'))
+  await page.locator('.course summary').first().click()
   const row = page.locator('.course li').filter({ hasText: 'Welcome' })
   await row.getByRole('button', { name: /^Start lab/ }).click()
   await expect(row.getByRole('alert')).toHaveText('only 300 MiB are free. end another lab.')

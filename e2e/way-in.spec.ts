@@ -1,6 +1,7 @@
 /** The routes on the front page, and lessons for people who only read them: without scripts, or on paper. */
 import { readCourse } from '../src/course/check/course.ts'
 import { checkoutDir } from '../src/lib/paths.ts'
+import formerHeadings from '../src/site/navigation/former-headings.json' with { type: 'json' }
 import { openFakeLab } from './support/fake-lab.ts'
 import { expect, test } from './support/test.ts'
 
@@ -12,17 +13,21 @@ test(
   async ({ page, halab }) => {
     await page.goto(await halab.link('/'))
     const route = page.locator('.route', { hasText: 'A provider runs my control plane' })
-    const titles = await route.getByRole('listitem').allInnerTexts()
-    const [, hours = '0', minutes = '0'] =
-      /^(?:(\d+) h)? ?(?:(\d+) min)?$/.exec(await route.locator('.time').innerText()) ?? []
-    await route.getByRole('link').click()
+    const [, count = '0', hours = '0', minutes = '0'] =
+      /^(\d+) lessons · (?:(\d+) h)? ?(?:(\d+) min)?$/.exec(
+        await route.locator('.time').innerText(),
+      ) ?? []
+    await route.click()
 
     const step = page.locator('.route-steps div', { hasText: 'A provider runs my control plane' })
     let sum = 0
-    for (const [index, title] of titles.entries()) {
-      await expect(page.getByRole('heading', { level: 1 })).toHaveText(title)
+    const title = page.getByRole('heading', { level: 1 })
+    let before = 'Learn high availability by breaking it'
+    for (let left = Number(count); left > 0; left--) {
+      await expect(title).not.toHaveText(before)
+      before = await title.innerText()
       sum += Number.parseInt(await page.locator('.kicker .minutes').innerText(), 10)
-      if (index === titles.length - 1) break
+      if (left === 1) break
       // Only the last part of a split lesson lists the routes.
       await step.getByRole('link').or(page.locator('main a[rel=next]')).first().click()
     }
@@ -37,7 +42,7 @@ test('a passed lab leads to the next lesson of the chosen route', async ({ page,
     tasks: [{ id: 'find-leader', title: 'Who leads?', points: 1, kind: 'do' }],
   })
   const next = page.locator('.lab-done').getByRole('link')
-  await page.getByRole('link', { name: /^Start this route.*three hours/ }).click()
+  await page.getByRole('link', { name: /^I have three hours/ }).click()
   await expect(page.locator('.xterm')).toBeVisible()
   lab.pass('find-leader')
   await expect(next).toHaveText(/^Next on your route: /)
@@ -68,7 +73,7 @@ test('a printed lesson has its answers in dark ink, and no lab', async ({ page, 
   expect(new Set(hidden)).toEqual(new Set([false]))
 })
 
-for (const { id } of course.filter((page) => page.id.endsWith('/at-a-glance')))
+for (const { id } of course.filter((page) => /at-a-glance|api-is-down/.test(page.id)))
   test(`${id} fits on one sheet of A4 or Letter`, async ({ page, halab }) => {
     await page.goto(await halab.link(`/${id}/`))
     for (const format of ['A4', 'Letter']) {
@@ -84,3 +89,21 @@ for (const { id, continues } of course.filter((lesson) => lesson.continues !== n
     await page.goto(new URL(`/${continues}/#${heading}`, page.url()).href)
     await expect(page).toHaveURL(new RegExp(`/${id}/#${heading}$`))
   })
+
+test('the old address of a renamed heading leads to the new one', async ({ page, halab }) => {
+  const [lesson, renamed] = Object.entries(formerHeadings)[0] ?? []
+  const [old, present] = Object.entries(renamed ?? {})[0] ?? []
+  await page.goto(await halab.link('/'))
+  await page.goto(new URL(`/${lesson}/${old}`, page.url()).href)
+  await expect(page.locator(String(present))).toBeInViewport()
+})
+
+test('the front page is short, and folds its modules', async ({ page, halab }) => {
+  await page.route('**/recordings/*', (route) => route.fulfill({ body: '' }))
+  await page.goto(await halab.link('/'))
+  expect((await page.locator('main').innerText()).match(/\w\S*/g)?.length).toBeLessThan(450)
+  const lesson = page.getByRole('link', { name: /^Stacked etcd/ })
+  await expect(lesson).toBeHidden()
+  await page.locator('.course summary', { hasText: 'etcd' }).press('Enter')
+  await expect(lesson).toBeVisible()
+})

@@ -23,7 +23,7 @@ export const ROUTES: readonly RoutePlan[] = [
   {
     id: 'three-hours',
     label: 'I have three hours',
-    about: 'Every part of a cluster fails once. This is also a good plan for a workshop.',
+    about: 'Every component fails once. Also a good workshop plan.',
     lessons: [
       'start/welcome',
       'start/why-high-availability',
@@ -38,7 +38,7 @@ export const ROUTES: readonly RoutePlan[] = [
   {
     id: 'operator',
     label: 'I already run clusters',
-    about: 'Repairs that you would not want to try for the first time in production.',
+    about: 'Repairs you don’t want to try for the first time in production.',
     lessons: [
       'api-server/repair',
       'leader-election/partitioned-leader',
@@ -52,7 +52,7 @@ export const ROUTES: readonly RoutePlan[] = [
   {
     id: 'on-call',
     label: 'I am on call',
-    about: 'Outages that begin with an alert, and the practice to end them quickly.',
+    about: 'Get paged, restore service, and find the root cause.',
     lessons: [
       'api-server/frozen-server',
       'production/watch-it',
@@ -70,13 +70,17 @@ export const ROUTES: readonly RoutePlan[] = [
   {
     id: 'managed',
     label: 'A provider runs my control plane',
-    about: 'On EKS, GKE or AKS, you still have to keep your own applications available.',
+    about: 'On EKS, GKE or AKS, your workloads are still your job.',
     lessons: [
       'start/welcome',
       'start/why-high-availability',
       'nodes/losing-a-worker',
       'nodes/draining',
       'nodes/spread',
+      'incidents/shrinking-shop',
+      'incidents/nothing-saves',
+      'incidents/cannot-pay',
+      'incidents/kubectl-hangs',
     ],
   },
 ]

@@ -8,7 +8,7 @@ import type { Finding, Remark, Requirement, Rule } from './finding.ts'
 import { risksOf } from './risks.ts'
 
 export interface Review {
-  /** Why the design does not pass: conflicts, then what is beyond the means, then unmet needs. Empty if it passes. */
+  /** Why the design does not pass: conflicts, then broken constraints, then unmet needs. Empty if it passes. */
   readonly findings: readonly Finding[]
   /** Empty unless the design passes. */
   readonly risks: readonly Remark[]
@@ -16,7 +16,7 @@ export interface Review {
 
 export const KIND_NAMES: Readonly<Record<Finding['kind'], string>> = {
   conflict: 'Conflict',
-  means: 'Beyond the means',
+  means: 'Breaks a constraint',
   need: 'Unmet need',
 }
 
@@ -49,6 +49,6 @@ const rulesOf = (requirements: readonly Requirement[]): readonly Rule[] =>
 /** The result in one sentence. */
 export function summaryOf({ findings }: Review, { name }: Company): string {
   return findings.length === 0
-    ? `The design suits ${name}: it has no conflict, meets every need, and stays within the means.`
+    ? `The design suits ${name}: it has no conflict, meets every need, and stays within the constraints.`
     : `The design does not suit ${name} yet: the review found ${counted(findings.length, 'problem')}.`
 }

@@ -53,7 +53,7 @@ function fillFrontPage(page: Root, outline: Outline): void {
   setText(page, 'title', title)
   setText(page, '.hero h1', title)
   setText(page, '.hero h1 + p', description)
-  remove(page, 'meta[property], meta[name=description], .way-in, .to-routes')
+  remove(page, 'meta[property], meta[name=description], .way-in, .needs, .at-work')
   const [first] = countedIn(lessonsIn(outline))
   if (first) setProperties(page, 'a.begin', { href: first.href })
   else remove(page, 'resume-lesson')
@@ -62,8 +62,11 @@ function fillFrontPage(page: Root, outline: Outline): void {
 
 /** `put` is `repeat` or `append`. */
 export function listOnFrontPage(page: Root, outline: Outline, put: typeof repeat): void {
-  put(page, '.course > section', outline.modules, (section, { label, lessons }) => {
-    setText(section, 'h2', label)
+  put(page, '.course > details', outline.modules, (section, { label, lessons }) => {
+    // Such a course is usually short, and its lessons are what its readers came for.
+    section.properties['open'] = true
+    setText(section, '.module', label)
+    remove(section, '.extent')
     repeat(section, 'li', lessons, (item, lesson) => {
       setProperties(item, 'a', { href: lesson.href })
       setText(item, '.title', lesson.title)
