@@ -11,9 +11,9 @@ const inactive = (from: number, to: number) =>
 export const figure: Figure = timeline({
   title: 'A condition must persist before its alert fires',
   about:
-    'While the query returns a result, the alert is pending. A short spike ends before the duration in `for` has passed, so the alert never fires. A longer failure outlasts it: the alert fires, and resolves when the query is empty again.',
+    'While the query returns a result, the alert is pending. A short spike ends before the duration in `for` has elapsed, so the alert never fires. A longer failure outlasts it: the alert fires, and resolves when the query stops returning a result.',
   axis: { from: 0, to: end },
-  marks: [{ at: firesAt, label: '`for` has passed' }],
+  marks: [{ at: firesAt, label: '`for` elapsed' }],
   lanes: [
     {
       name: 'The query returns a result',

@@ -25,5 +25,5 @@ export const figure: Figure = structure({
     to,
     label: 'scrape',
   })),
-  result: { words: 'Ports on 127.0.0.1 need forwarding to be scraped.', tone: 'plain' },
+  result: { words: 'To scrape a port on 127.0.0.1, forward it first.', tone: 'plain' },
 })

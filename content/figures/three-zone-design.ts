@@ -17,5 +17,5 @@ export const figure: Figure = structure({
   ],
   links: zones.map(({ node }) => ({ from: 'lb', to: node, tone: 'ok' })),
   groups: zones.map(({ name, node, workers }) => ({ name, around: [node, workers] })),
-  result: { words: 'Lose any one node or zone, and etcd keeps its quorum.', tone: 'ok' },
+  result: { words: 'etcd keeps its quorum if any one node or zone fails.', tone: 'ok' },
 })

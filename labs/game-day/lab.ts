@@ -109,7 +109,7 @@ export const lab = defineLab({
     },
     {
       id: 'nothing-lost',
-      title: 'Lose no acknowledged writes',
+      title: 'Do not lose any acknowledged writes',
       points: TASK_POINTS,
       kind: 'do',
       hints: {

@@ -127,7 +127,7 @@ export const JOIN_TASKS: readonly TaskSpec[] = [
   },
   {
     id: 'survives',
-    title: 'Keep accepting writes while each control plane node is lost in turn',
+    title: 'Keep accepting writes while each control plane node fails in turn',
     points: 3,
     kind: 'do',
     hints: {
