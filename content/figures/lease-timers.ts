@@ -16,7 +16,7 @@ const [from, to] = [-3 * retry, duration + 4 * retry]
 
 export const figure: Figure = timeline({
   title: 'The three timers of a Lease',
-  about: `The leader renews every ${retry} s. When renewals fail for ${deadline} s, it exits. A standby waits until the Lease has not changed for ${duration} s, and takes over at its next poll. The difference is the safety margin.`,
+  about: `The leader renews every ${retry} s. When renewals fail for ${deadline} s, it exits. A standby waits until the Lease has not changed for ${duration} s, and takes over at its next poll. The time between the leader’s exit and the earliest takeover is the safety margin.`,
   axis: { from, to, every: 5 },
   marks: [{ at: 0, label: 'last renewal', step: 2 }],
   lanes: [
@@ -47,7 +47,7 @@ export const figure: Figure = timeline({
     `The leader renews the Lease once per retry period, every ${retry} s.`,
     `If a renewal fails, the leader keeps working and retries until the renew deadline, ${deadline} s later.`,
     'Then it exits, because it can no longer be sure that it is the leader.',
-    `Each standby counts ${duration} s on its own clock, from the last change it saw.`,
-    `Standbys poll every ${retry} to ${slowestPoll} s. The first to find the Lease expired takes it, after the old leader has exited.`,
+    `Each standby waits ${duration} s from the last change it saw, measured on its own clock.`,
+    `Standbys poll every ${retry} to ${slowestPoll} s. The first to find the Lease expired takes over. By then, the old leader has exited.`,
   ],
 })

@@ -52,6 +52,6 @@ export const figure: Figure = timeline({
     `The kubelet renews its Lease every ${HEARTBEAT_SECONDS} s, until the node dies.`,
     'During the grace period, Services still send traffic to the dead Pod.',
     'The node controller taints the node and marks its Pods not ready, so Services stop using them.',
-    'When the toleration runs out, the Pod is deleted and its ReplicaSet creates a replacement.',
+    'When the toleration expires, the Pod is deleted and its ReplicaSet creates a replacement.',
   ],
 })

@@ -3,7 +3,7 @@ import { type Figure, box, machine, structure } from '../../src/site/figures/ind
 export const figure: Figure = structure({
   title: 'A spread constraint keeps the zones balanced',
   about:
-    'An application has two Pods in zone-a and one in zone-b. With maxSkew 1, the zones can differ by at most one Pod. A new Pod in zone-a would make it three to one, so the scheduler places it in zone-b.',
+    'An application has two Pods in zone-a and one in zone-b. With maxSkew 1, the zones can differ by at most one Pod. Adding a Pod to zone-a would put three Pods there and only one in zone-b, so the scheduler places the new Pod in zone-b.',
   rows: [
     [box('new Pod', { note: '`maxSkew: 1` across zones', span: 1 })],
     [

@@ -95,7 +95,7 @@ export const lab = defineLab({
     },
     {
       id: 'budget',
-      title: 'Give web a budget that allows one disruption and keeps two Pods',
+      title: 'Give web a budget that allows one disruption and keeps two Pods available',
       points: 1,
       kind: 'do',
       hints: {

@@ -71,7 +71,7 @@ export const lab = defineLab({
     {
       id: 'survives',
       title:
-        'Power off the worker with the most web Pods, and serve 99 % of requests for the next minute',
+        'Power off the worker with the most web Pods, and serve 99% of requests for the next minute',
       points: 3,
       kind: 'do',
       hints: {

@@ -47,7 +47,7 @@ export const lab = defineLab({
     { id: 'kill', title: 'Survive a leader crash', points: 1, kind: 'do', hints: COMMON },
     {
       id: 'cut',
-      title: 'Survive a leader that is cut off from the API',
+      title: 'Keep working when the leader is cut off from the API',
       points: 2,
       kind: 'do',
       hints: {
