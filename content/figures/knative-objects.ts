@@ -3,7 +3,7 @@ import { type Figure, box, structure } from '../../src/site/figures/index.ts'
 export const figure: Figure = structure({
   title: 'From a Knative Service to a Deployment',
   about:
-    'You apply a Knative Service. The API server calls the webhook to default and validate it, then stores it. The controller creates a Configuration and a Route from it, a Revision for each version of the Configuration, and a Deployment for each Revision. The Route decides which Revision gets the traffic.',
+    'You apply a Knative Service. The API server calls the webhook to fill in defaults and validate the object, then stores it. The controller creates a Configuration and a Route for the Service, a Revision for each version of the Configuration, and a Deployment for each Revision. The Route decides which Revision gets the traffic.',
   rows: [
     [
       box('API server', { note: '`kubectl apply`' }),

@@ -10,7 +10,7 @@ const to = LEASE_DURATION + 2 * RETRY_PERIOD
 
 export const figure: Figure = timeline({
   title: "Knative's default timers, counted from the last renewal",
-  about: `The holder tries to renew after ${RETRY_PERIOD} s, and gives up if it keeps failing for another ${RENEW_DEADLINE} s. A standby can take over ${LEASE_DURATION} s after the last renewal at the earliest, when the old holder has already stopped.`,
+  about: `The holder tries to renew after ${RETRY_PERIOD} s, and gives up if it keeps failing for another ${RENEW_DEADLINE} s. A standby cannot take over until ${LEASE_DURATION} s after the last renewal. By then, the old holder has already stopped.`,
   axis: { from: 0, to, every: RETRY_PERIOD },
   lanes: [
     {

@@ -3,7 +3,7 @@ import { type Figure, box, structure } from '../../src/site/figures/index.ts'
 export const figure: Figure = structure({
   title: "What a proxy gets from Linkerd's control plane",
   about:
-    'The proxy injector adds linkerd-proxy to each new Pod. identity signs the certificate of that proxy. destination, whose Pods also run the policy controller, sends it endpoints and policy. Requests go from proxy to proxy over mutual TLS, and never through the control plane.',
+    'The proxy injector adds linkerd-proxy to each new Pod. identity signs the certificate for that proxy. destination, whose Pods also run the policy controller, sends the proxy endpoints and policy. Requests go from proxy to proxy over mutual TLS, and never through the control plane.',
   rows: [
     [
       box('proxy injector', { note: 'admission webhook' }),

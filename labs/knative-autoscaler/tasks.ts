@@ -15,7 +15,7 @@ const ONCE_MORE = `Run lab power-on NODE, and wait until both autoscalers are Re
 export const tasks: readonly TaskSpec[] = [
   {
     id: 'report-refused',
-    title: 'Lose the autoscaler, wait until the activator is not Ready, and request report',
+    title: 'Take the autoscaler down, wait until the activator is unready, then request report',
     points: 2,
     kind: 'do',
     hints: {
@@ -48,7 +48,7 @@ export const tasks: readonly TaskSpec[] = [
   },
   {
     id: 'standby',
-    title: "Lose the autoscaler leader's worker and still get a response from report",
+    title: "Power off the autoscaler leader's worker and still get a response from report",
     points: 3,
     kind: 'do',
     hints: {

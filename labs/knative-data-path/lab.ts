@@ -166,7 +166,7 @@ export const lab = defineLab({
     },
     {
       id: 'webhook-stays',
-      title: "Set the webhook's HPA minimum to two, then lose one Pod with no downtime",
+      title: "Set the webhook's HPA minimum to two, then delete one Pod with no downtime",
       points: 2,
       kind: 'do',
       hints: {

@@ -122,7 +122,7 @@ export const lab = defineLab({
     },
     {
       id: 'updated',
-      title: 'Complete an injector rollout while it runs on all three nodes',
+      title: 'Complete a rollout of the injector while it runs on all three nodes',
       points: 1,
       kind: 'do',
       hints: {

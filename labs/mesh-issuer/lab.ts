@@ -56,7 +56,7 @@ export const lab = defineLab({
   tasks: [
     {
       id: 'renewed',
-      title: 'Renew the issuer for more than 30 days, without a failed request',
+      title: 'Install an issuer valid for more than 30 days, without a failed request',
       points: 3,
       kind: 'do',
       hints: {
