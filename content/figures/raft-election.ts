@@ -25,7 +25,7 @@ export const figure: Figure = sequence({
       ],
     },
     {
-      say: 'cp-2 first checks whether it could win. cp-3 agrees only if it has also lost the leader.',
+      say: 'cp-2 first checks whether it could win. cp-3 agrees only if it has not heard from the leader either.',
       draw: [
         { from: 'two', to: 'three', label: 'pre-vote?' },
         { from: 'three', to: 'two', label: 'yes' },

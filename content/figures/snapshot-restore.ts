@@ -10,7 +10,7 @@ export const figure: Figure = chain({
       name: 'Restore the same snapshot on every member',
       note: '`etcdutl snapshot restore`\n`--bump-revision --mark-compacted`',
       tone: 'lead',
-      aside: 'The revision jumps ahead, so watchers list everything again',
+      aside: 'The revision jumps ahead, so watchers relist everything',
     },
     { name: 'Start etcd', aside: 'The members form a new cluster' },
     {

@@ -19,7 +19,7 @@ function row(size: number) {
 export const figure: Figure = structure({
   title: 'It takes three etcd members to survive one failure',
   about:
-    'Clusters of one, two and three members each lose one member. With one member, none is left. With two, one is left, but quorum is two, so etcd is down. With three, two are left, which is a quorum, and writes continue.',
+    'Clusters of one, two and three members each lose one member. The one-member cluster has no members left. The two-member cluster has one left, but quorum is two, so etcd is down. The three-member cluster has two left, which is a quorum, so writes continue.',
   rows: [1, 2, 3].map(row),
   result: { words: 'With two members, losing either one is an outage.', tone: 'plain' },
 })
