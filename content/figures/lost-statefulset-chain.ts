@@ -21,7 +21,7 @@ export const figure: Figure = chain({
     { name: 'Symptom', note: 'The payments page is down', tone: 'warn' },
     {
       name: 'If you only force-delete the Pod',
-      note: 'The old one may still be running, and both book the same orders',
+      note: 'The old Pod may still be running, and both Pods book the same orders',
       tone: 'warn',
       aside: 'A fencing token that the ledger checks',
     },

@@ -18,7 +18,7 @@ export const figure: Figure = chain({
     { note: 'Leader or not, it slows down the API server on its node' },
     {
       name: 'Root cause',
-      note: 'Nothing takes that server out: it passes the load balancer’s TCP check, and stays in the `kubernetes` Service',
+      note: 'Nothing takes that server out of service: it passes the load balancer’s TCP check, and stays in the `kubernetes` Service',
       tone: 'bad',
       aside: 'Stop that API server. Taking it out of rotation does not help Pods',
     },

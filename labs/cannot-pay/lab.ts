@@ -25,7 +25,7 @@ export const lab = defineIncident({
     })),
   ],
   setup,
-  alert: { name: 'PaymentsPageDown', summary: 'Requests to the payments page fail.' },
+  alert: { name: 'PaymentsPageDown', summary: 'Requests to the payments page are failing.' },
   users: ['app/page'],
   story(seed) {
     const { worker, failed } = drawIncident(seed)

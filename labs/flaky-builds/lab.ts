@@ -26,7 +26,10 @@ export const lab = defineIncident({
   probes: [{ name: PROBE, url: 'api-load', everyMs: 500 }],
   recorder: { writes: 'sparse' },
   setup,
-  alert: { name: 'BuildsFailing', summary: 'Builds fail in a step that calls the Kubernetes API.' },
+  alert: {
+    name: 'BuildsFailing',
+    summary: 'Builds are failing in a step that calls the Kubernetes API.',
+  },
   story: (seed) => ({
     trigger: `The API servers were restarted one after the other, beginning with ${restartOrder(seed)[0]}.`,
     rootCause: `The runners keep their connections, and round robin balances only new ones. Most runners ended up on ${restartOrder(seed)[0]}, which had too few seats for them and answered with 429.`,

@@ -19,7 +19,7 @@ export const lab = defineIncident({
   setup,
   alert: {
     name: 'DeployJobsFailing',
-    summary: 'The last three deploy jobs have run into their timeout.',
+    summary: 'The last three deploy jobs timed out.',
   },
   story(seed) {
     const { namespace, name, current } = culpritOf(seed)

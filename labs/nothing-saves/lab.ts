@@ -35,7 +35,7 @@ export const lab = defineIncident({
   setup,
   alert: {
     name: 'ShopRequestsTimingOut',
-    summary: 'More than 30 % of the requests to the shop get no answer.',
+    summary: 'More than 30% of requests to the shop are timing out.',
   },
   story(seed) {
     const { worker, configuration } = drawIncident(seed)

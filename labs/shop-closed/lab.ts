@@ -19,7 +19,7 @@ export const lab = defineIncident({
   addons: ['dns'],
   probes: [{ name: SHOP, url: 'http://lb/', everyMs: 250 }],
   setup,
-  alert: { name: 'ShopErrorRate', summary: 'More than 90 % of the requests to the shop fail.' },
+  alert: { name: 'ShopErrorRate', summary: 'More than 90% of requests to the shop are failing.' },
   story: (seed) => ({
     trigger: `${mistakeOf(seed).story} The kubelets of both workers could no longer reach the API server.`,
     rootCause:

@@ -19,7 +19,7 @@ export const lab = defineIncident({
   setup,
   alert: {
     name: 'KubeAPIErrorBudgetBurn',
-    summary: 'Too many requests to the Kubernetes API are slow or fail.',
+    summary: 'Too many requests to the Kubernetes API are slow or failing.',
   },
   story(seed) {
     const { slow, leader } = drawIncident(seed)

@@ -38,7 +38,7 @@ export const lab = defineIncident({
   },
   alert: {
     name: 'KubeAPIErrorBudgetBurn',
-    summary: 'Too many requests to the Kubernetes API fail or time out.',
+    summary: 'Too many requests to the Kubernetes API are failing or timing out.',
   },
   story(seed) {
     const { leader, follower, lossPercent } = drawIncident(seed)
