@@ -90,6 +90,6 @@ function heldLost({ history }: GraderContext): Verdict {
     )
   return fail(
     'none-lost',
-    'No activator has exited while holding a request. Request report while it has no Pod, and kill the activator before the response arrives.',
+    'No activator has exited while holding a request. Send a request to report while it has no Pod, and kill the activator before the response arrives.',
   )
 }

@@ -8,7 +8,7 @@ export const figure: Figure = flowchart({
   checks: [
     {
       ask: 'What is the error?',
-      run: ['kubectl get ns --request-timeout=20s -v=6'],
+      run: ['kubectl get namespaces -v=6'],
       findings: [
         {
           when: 'x509, Unauthorized',
@@ -57,8 +57,8 @@ export const figure: Figure = flowchart({
       otherwise: 'none is ready',
     },
     {
-      ask: 'Is etcd healthy?',
-      run: ['etcdctl endpoint health --cluster', 'etcdctl member list'],
+      ask: 'Is etcd healthy on each node?',
+      run: ['etcdctl endpoint health', 'etcdctl endpoint status'],
       findings: [
         {
           when: 'a majority is down',
@@ -102,7 +102,7 @@ export const figure: Figure = flowchart({
     },
     {
       ask: 'Is the cluster recovering?',
-      run: ['kubectl get nodes', 'kubectl -n kube-system get leases -o yaml'],
+      run: ['kubectl get nodes', 'kubectl describe lease -n kube-system'],
       findings: [
         {
           when: 'nodes are NotReady',

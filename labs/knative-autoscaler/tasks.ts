@@ -15,7 +15,8 @@ const ONCE_MORE = `Run lab power-on NODE, and wait until both autoscalers are Re
 export const tasks: readonly TaskSpec[] = [
   {
     id: 'report-refused',
-    title: 'Take the autoscaler down, wait until the activator is unready, then request report',
+    title:
+      'Take the autoscaler down, wait until the activator is unready, then send a request to report',
     points: 2,
     kind: 'do',
     hints: {

@@ -150,7 +150,7 @@ export const lab = defineLab({
     },
     {
       id: 'saved-seconds',
-      title: 'How many seconds of crash failover do the shorter timers save?',
+      title: 'With the shorter timers, how many seconds faster is failover after a crash?',
       points: 1,
       kind: 'question',
       hints: {

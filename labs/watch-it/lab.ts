@@ -80,7 +80,8 @@ export const lab = defineLab({
     },
     {
       id: 'write-rule',
-      title: 'Write an alert that fires during a failover, but not during a deployment or when idle',
+      title:
+        'Write an alert that fires during a failover, but not during a deployment or when idle',
       points: 3,
       kind: 'do',
       hints: {

@@ -5,6 +5,8 @@
 
 /** A row with more characters than this is prose. */
 const PROSE_ROW_CHARS = 70
+/** Two columns have room for longer rows. */
+const TWO_COLUMN_ROW_CHARS = 130
 
 const textOf = (html: string): string => html.replace(/<[^>]*>/g, '').trim()
 
@@ -14,8 +16,8 @@ export const withStackedTables = (html: string): string =>
     const headings = [...table.matchAll(/<th(?:\s[^>]*)?>([^]*?)<\/th>/g)].map(([, th = '']) =>
       textOf(th).replaceAll('"', '&quot;'),
     )
-    const hasProse = table.split('<tr>').some((row) => textOf(row).length > PROSE_ROW_CHARS)
-    if (headings.length < 3 || !hasProse) return table
+    const most = headings.length < 3 ? TWO_COLUMN_ROW_CHARS : PROSE_ROW_CHARS
+    if (table.split('<tr>').every((row) => textOf(row).length <= most)) return table
     let cell = 0
     return table
       .replace('<table>', '<table data-stacked>')

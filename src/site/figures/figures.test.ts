@@ -15,7 +15,7 @@ const linesOf = (words: string, room: number): string[] =>
   )
 
 test('text wraps at spaces, keeps a number with its unit, and stays code on the next line', () => {
-  expect(linesOf('expires after 15 s', 100)).toEqual(['expires after', '15 s'])
+  expect(linesOf('expires after 15 s', 90)).toEqual(['expires after', '15 s'])
   expect(linesOf('run `etcdctl alarm disarm`', 90)).toEqual(['run `etcdctl`', '`alarm disarm`'])
 })
 

@@ -64,7 +64,7 @@ function draw({ symptom, checks }: Flowchart, layout: Layout): Drawing {
     from = y + card.height
     const isBeside = layout.stem > checkWidth
     const root = isBeside ? { x: checkWidth + 1, y: y + 22 } : { x: layout.stem, y: from }
-    const branches = drawFindings(findings, layout, root, isBeside ? y : from + GAP)
+    const branches = drawFindings(findings, layout, root, isBeside ? y : from + 2 * GAP)
     shapes.push(...branches.shapes)
     y = Math.max(from + BETWEEN_CHECKS, branches.bottom + (isBeside ? 22 : BETWEEN_CHECKS))
     const label = text(otherwise, checkWidth, { fill: 'var(--acct)' })

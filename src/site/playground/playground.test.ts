@@ -4,7 +4,7 @@ import { pathWith, readAddress } from './address.ts'
 import { drawingOf } from './drawing.ts'
 import { changedChoice } from './fields.ts'
 import { lessonLink } from './lesson-link.ts'
-import { lossesOf, machinesOf } from './words.ts'
+import { lossesOf } from './words.ts'
 
 test('the address of the default choice differs from an address without a choice', () => {
   expect(readAddress('')).toEqual({})

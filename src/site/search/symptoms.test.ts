@@ -28,6 +28,7 @@ test('each message finds its entry, whatever fills its gaps and surrounds it', (
   const noise = fc.oneof(
     fc.ipV4(),
     fc.uuid(),
+    fc.constant('check_apiserver'),
     fc.date({ noInvalidDate: true }).map((date) => date.toISOString()),
   )
   fc.assert(

@@ -36,7 +36,7 @@ export function findSymptoms(query: string, all: readonly Symptom[]): readonly F
     Math.log(1 + all.length / (1 + vocabularies.filter((words) => words.has(word)).length))
   const scored = all.map((symptom) => {
     const matches = [...symptom.messages, symptom.title].map((message) => {
-      const shared = sharedWords(asked, wordsOf(message))
+      const shared = sharedWords(asked, message.split('…').map(wordsOf))
       return { message, score: shared.reduce((sum, word) => sum + rarity(word), 0) }
     })
     return {
@@ -51,15 +51,24 @@ export function findSymptoms(query: string, all: readonly Symptom[]): readonly F
 
 /** Addresses, times and ids differ from cluster to cluster, so only words and `x509`-like names are compared. */
 const wordsOf = (text: string): string[] =>
-  text.toLowerCase().match(/\b(?:[a-z]+|x509|http2|layer\d|429|10\.96\.0\.10?)\b/g) ?? []
+  text
+    .toLowerCase()
+    .replaceAll('_', ' ')
+    .match(/\b(?:[a-z]+|x509|http2|layer\d|429|10\.96\.0\.10?)\b/g) ?? []
 
-/** The words of the message that are part of a long enough run which the query has too. */
-function sharedWords(asked: readonly string[], message: readonly string[]): readonly string[] {
-  const run = Math.min(LEAST_RUN, Math.max(2, asked.length), message.length)
+/** The words that are part of a long enough run which the query has too. `parts` are the fixed parts of a message. */
+function sharedWords(
+  asked: readonly string[],
+  parts: readonly (readonly string[])[],
+): readonly string[] {
+  const longest = Math.max(...parts.map(({ length }) => length))
+  const run = Math.min(LEAST_RUN, Math.max(2, asked.length), longest)
   const query = ` ${asked.join(' ')} `
-  const shared = new Set<number>()
-  for (let at = 0; at + run <= message.length; at++)
-    if (query.includes(` ${message.slice(at, at + run).join(' ')} `))
-      for (let i = at; i < at + run; i++) shared.add(i)
-  return message.filter((_, i) => shared.has(i))
+  return parts.flatMap((words) => {
+    const shared = new Set<number>()
+    for (let at = 0; at + run <= words.length; at++)
+      if (query.includes(` ${words.slice(at, at + run).join(' ')} `))
+        for (let i = at; i < at + run; i++) shared.add(i)
+    return words.filter((_, i) => shared.has(i))
+  })
 }

@@ -81,7 +81,7 @@ export const NOTES: Readonly<Record<StepId, StepNotes>> = {
     ],
     times: [
       'A new Pod needs six seconds before it can serve requests. The rollout must finish before learners power off the worker.',
-      'The worker stays off for a full minute, and 99 % of the requests in that minute must succeed. Three Pods are ready again after half a minute.',
+      'The worker stays off for a full minute, and 99% of the requests in that minute must succeed. Three Pods are ready again after half a minute.',
       'To try again, learners power the worker back on, wait until it is Ready, and restart the rollout.',
     ],
     mistakes: [
