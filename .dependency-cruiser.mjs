@@ -38,6 +38,7 @@ export const MAY_IMPORT = {
     // Figures and downloads show what the labs run. Only the build reads these files.
     ...['balancer', 'facts', 'layout'].map((name) => `src/lab/blueprint/${name}.ts`),
     'labs/watch-it/control-plane.yml',
+    'src/course/check/investigation.ts',
     // The form of the design review judges a design without a lab, by the rules of that lab.
     'labs/design-review/rules/index.ts',
   ],
@@ -46,6 +47,7 @@ export const MAY_IMPORT = {
     'src/grading/labs',
     'src/grading/author/index.ts',
     'src/course/check/mdx.ts',
+    'src/evidence/recording/index.ts',
     'src/site/code-words.ts',
     'src/site/playground/lesson-link.ts',
     'src/site/run-block.ts',

@@ -1,7 +1,7 @@
 /**
  * Makes the recordings that the course shows. Each `content/recordings/NAME.sh` runs on the workstation of its own
  * lab, and the evidence becomes `src/site/public/recordings/NAME.jsonl.gz`. Commands above a line `# begin` prepare
- * the lab and are not shown.
+ * the lab and are not shown, and so does the file that a line `# after: FILE` names.
  */
 import { mkdir, readdir } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -144,7 +144,9 @@ async function readScript(name: string): Promise<Script> {
       hint: `Begin it with "# lab: <lab>" and "# title: <what it shows>".`,
     })
   }
-  const [before = '', after] = source.split(/^# begin\n/m)
+  const shared = /^# after: (.+)$/m.exec(source)?.[1]
+  const whole = shared ? `${await readTextFile(join(SCRIPTS, shared))}# begin\n${source}` : source
+  const [before = '', after] = whole.split(/^# begin\n/m)
   const acts =
     after === undefined ? { preparation: '', source } : { preparation: before, source: after }
   const { spec } = await loadLab(checkoutDir, fact('lab'))

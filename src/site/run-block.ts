@@ -23,8 +23,8 @@ export interface BlockOutcome {
    * match at the ends of lines.
    */
   readonly expect: RegExp | null
-  /** Exit status of the last command; the commands before it must exit with 0. */
-  readonly exit: number
+  /** Exit status of the last command; the commands before it must exit with 0. No fence can say `any`. */
+  readonly exit: number | 'any'
   readonly until: RegExp | null
   /** Time limit for the block in the test of the lessons. Null for the test's default. */
   readonly timeoutSeconds: number | null

@@ -16,7 +16,8 @@ export function problemWith(
   }
   if (until && !until.test(output)) return `its output does not match until=${until.source}`
   // After Ctrl-C, the exit status does not say whether the command was successful.
-  const problem = end === 'interrupted' ? null : statusProblem(status, failures, exit)
+  const problem =
+    end === 'interrupted' || exit === 'any' ? null : statusProblem(status, failures, exit)
   if (problem) return problem
   if (expect && !expect.test(output)) return `its output does not match expect=${expect.source}`
   return null

@@ -1,11 +1,13 @@
 /** An interactive shell on a node. It uses the same terminals as the page. */
 import WebSocket from 'ws'
+import type { OutputEvent } from '../../evidence/recording/index.ts'
 import { HalabError } from '../../lib/errors.ts'
 import { connectTerminal } from '../../lab/terminal/node-client.ts'
 import type { TerminalSummary } from '../../wire/agent-api.ts'
 import { type AgentClient, agentSocketUrl } from '../../wire/agent-client.ts'
 import { TERMINAL_PROTOCOL } from '../../wire/terminal.ts'
 import { END_GRACE_MS, INTERRUPT_LIMIT_MS, PROMPT_LIMIT_MS, TERMINAL_SIZE } from './limits.ts'
+import { type Arrival, outputEvents } from './output-events.ts'
 import { hasPrompt, MARK_COMMAND, type ShellState, shellState } from './prompt-marks.ts'
 
 export interface Typed extends ShellState {
@@ -22,6 +24,8 @@ export interface LessonShell extends Disposable {
    * running, Ctrl-C ends the command.
    */
   type(commands: string, until: TypeUntil): Promise<Typed>
+  /** What the last commands have printed, with its timing. */
+  timedOutput(): readonly OutputEvent[]
 }
 
 export interface TypeUntil {
@@ -46,6 +50,8 @@ export async function openLessonShell(
   )
   const decoder = new TextDecoder()
   let raw = ''
+  let arrivals: Arrival[] = []
+  let typedAt = 0
   let gone = false
   let changed = Promise.withResolvers<undefined>()
   const wake = () => {
@@ -57,6 +63,7 @@ export async function openLessonShell(
     want: 'control',
     async write(bytes) {
       raw += decoder.decode(bytes, { stream: true })
+      arrivals.push({ ms: performance.now() - typedAt, length: raw.length })
       wake()
     },
   })
@@ -80,6 +87,8 @@ export async function openLessonShell(
 
   const type = async (commands: string, { limitMs, enough }: TypeUntil): Promise<Typed> => {
     raw = ''
+    arrivals = []
+    typedAt = performance.now()
     const state = () => shellState(raw, node)
     connection.run({ id: 'lesson', text: commands })
     let satisfied = false
@@ -109,6 +118,7 @@ export async function openLessonShell(
       return gone
     },
     type,
+    timedOutput: () => outputEvents(raw, arrivals, node),
     [Symbol.dispose]: () => connection.close(),
   }
 }

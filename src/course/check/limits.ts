@@ -26,3 +26,13 @@ export const LABS_AT_A_TIME = 3
  * The same seed for all lessons, so that a failure can be repeated. The lessons' commands must not depend on the seed.
  */
 export const LESSON_SEED = 7
+/** More labs than this would slow each other down, and a recording would show times that no learner sees. */
+export const LABS_WHILE_RECORDING = 2
+/** How much of the lab a recording shows before its first block and after its last. Verdicts take a moment to follow. */
+export const RECORDING_MARGIN_MS = 3_000
+/** While recording, the pause after each block, in which the map and the verdicts catch up with it. */
+export const RECORDING_PAUSE_MS = 1_500
+/** Output that arrives within this time is one event of a recording. */
+export const OUTPUT_EVENT_MS = 100
+/** Largest size of a lesson's recording, gzipped. */
+export const LESSON_RECORDING_BYTES = 200_000

@@ -59,7 +59,7 @@ export function mdxParts(source: string, file: string): MdxParts {
     const line = node.position?.start.line ?? 0
     const add = (read: () => RunBlock | null): void => {
       const block = at(file, line, read)
-      if (block) blocks.push({ ...block, line })
+      if (block) blocks.push({ ...block, line, ...(node.type !== 'code' && { unshown: true }) })
     }
     if (node.type === 'yaml') frontMatter = node.value ?? ''
     else if (node.type === 'code')

@@ -1,11 +1,12 @@
 /** Runs the blocks of a lesson in a ready lab as a reader would: in order, and in one shell per node. */
 import { setTimeout } from 'node:timers/promises'
+import type { OutputEvent } from '../../evidence/recording/index.ts'
 import { errorBody } from '../../lib/errors.ts'
 import type { AgentClient } from '../../wire/agent-client.ts'
 import { problemWith } from './block-verdict.ts'
 import type { Lesson } from './course.ts'
 import { type LessonShell, openLessonShell, type Typed } from './lesson-shell.ts'
-import { AGAIN_AFTER_MS, BLOCK_LIMIT_MS, OUTPUT_TAIL_CHARS } from './limits.ts'
+import { AGAIN_AFTER_MS, BLOCK_LIMIT_MS, OUTPUT_TAIL_CHARS, RECORDING_PAUSE_MS } from './limits.ts'
 import type { LessonBlock } from './lesson-block.ts'
 
 export interface BlockRow {
@@ -21,10 +22,20 @@ export interface BlockRow {
   readonly ms: number
 }
 
+/** What a recording keeps of a block: its last run. Times are those of `Date.now()`. */
+export interface Take {
+  readonly beganAt: number
+  readonly enteredAt: number
+  readonly endedAt: number
+  readonly runs: number
+  readonly output: readonly OutputEvent[]
+}
+
 export async function runBlocks(
   lesson: Lesson,
   agent: AgentClient,
   signal: AbortSignal,
+  onTake?: (take: Take) => void,
 ): Promise<BlockRow[]> {
   const shells = new Map<string, LessonShell>()
   const rows: BlockRow[] = []
@@ -32,7 +43,8 @@ export async function runBlocks(
     for (const block of lesson.blocks) {
       const { line, node, commands } = block
       const began = performance.now()
-      const { problem, output } = await runBlock(block, agent, shells, signal)
+      const { problem, output, take } = await runBlock(block, agent, shells, signal)
+      if (take) onTake?.(take())
       const broken = rows.find(({ ok }) => !ok)
       rows.push({
         place: `${lesson.file}:${line}`,
@@ -43,6 +55,7 @@ export async function runBlocks(
         output: output.slice(-OUTPUT_TAIL_CHARS),
         ms: Math.round(performance.now() - began),
       })
+      if (onTake) await setTimeout(RECORDING_PAUSE_MS, undefined, { signal })
     }
   } finally {
     for (const shell of shells.values()) shell[Symbol.dispose]()
@@ -61,6 +74,8 @@ function afterFailure(problem: string, { place }: BlockRow): string {
 interface Came {
   readonly problem: string | null
   readonly output: string
+  /** Absent if no shell could be opened. */
+  readonly take?: () => Take
 }
 
 async function runBlock(
@@ -74,12 +89,16 @@ async function runBlock(
   const enough = (printed: string) => outcome.until?.test(printed) ?? false
   /** Of the last attempt that ran to its end, if there is one: the time limit cuts the very last one short. */
   let output = ''
-  for (;;) {
+  const beganAt = Date.now()
+  for (let runs = 1; ; runs++) {
     let typed: Typed
+    let take: () => Take
     try {
       const shell = await shellOn(node, agent, shells, signal)
       const left = Math.max(1, deadline - performance.now())
+      const enteredAt = Date.now()
       typed = await shell.type(commands, { limitMs: left, enough, signal })
+      take = () => ({ beganAt, enteredAt, endedAt: Date.now(), runs, output: shell.timedOutput() })
       // A program that is still running in this shell would read the next block as its input.
       if (!typed.atPrompt) {
         shell[Symbol.dispose]()
@@ -92,7 +111,7 @@ async function runBlock(
     const problem = problemWith(outcome, typed, limitMs)
     const again = problem !== null && outcome.until !== null && typed.end === 'prompt'
     if (typed.end !== 'timeout' || output === '') output = typed.output
-    if (!again || performance.now() > deadline) return { problem, output }
+    if (!again || performance.now() > deadline) return { problem, output, take }
     await setTimeout(AGAIN_AFTER_MS, undefined, { signal })
   }
 }

@@ -72,7 +72,12 @@ test('the lab is reset between lessons, but not between the parts of one', async
       await step('start')
       // The blocks fail without terminals, which does not change the order of the steps.
       const agent = {} as AgentClient
-      return { agent, reset: () => step('reset'), [Symbol.asyncDispose]: () => step('end') }
+      return {
+        name: 'run',
+        agent,
+        reset: () => step('reset'),
+        [Symbol.asyncDispose]: () => step('end'),
+      }
     },
     signal: new AbortController().signal,
     report: (report) => steps.push(report.lesson),

@@ -2,19 +2,26 @@
  * Runs every lesson in its lab. Labs run in parallel, the lessons of one lab in turn, with a reset in between. The
  * parts of a split lesson follow each other without a reset.
  */
+import { setTimeout as pause } from 'node:timers/promises'
 import { errorBody } from '../../lib/errors.ts'
 import type { AgentClient } from '../../wire/agent-client.ts'
 import { partsOf } from '../../wire/lesson-parts.ts'
 import type { Lesson } from './course.ts'
-import { LABS_AT_A_TIME } from './limits.ts'
-import { type BlockRow, runBlocks } from './run-blocks.ts'
+import { LABS_AT_A_TIME, RECORDING_MARGIN_MS } from './limits.ts'
+import { type BlockRow, type Take, runBlocks } from './run-blocks.ts'
 
 export type { BlockRow }
 
 export interface LessonLab extends AsyncDisposable {
+  readonly name: string
   readonly agent: AgentClient
   /** Resets the lab to its start state, and resolves when it is ready again. */
   reset(): Promise<void>
+}
+
+export interface RecordedLesson {
+  readonly lesson: Lesson
+  readonly takes: readonly Take[]
 }
 
 export interface LessonReport {
@@ -40,15 +47,17 @@ export interface LessonRunOptions {
   readonly jobs?: number
   /** Called after each lesson. */
   report(report: LessonReport): void
+  /** Called when a lab has ended, with its lessons in which every block gave the expected result. */
+  readonly record?: (lab: LessonLab, lessons: readonly RecordedLesson[]) => Promise<void>
 }
 
 export async function runLessons(options: LessonRunOptions): Promise<readonly LessonReport[]> {
-  const queue = [...groupByLab(options.lessons.filter(hasBlocks))]
+  const queue = groupsOf(options)
   const done: LessonReport[] = []
   const lane = async () => {
     for (let next = queue.shift(); next && !options.enough?.aborted; next = queue.shift()) {
       options.signal.throwIfAborted()
-      for await (const report of runGroup(...next, options)) {
+      for await (const report of runGroup(next, options)) {
         done.push(report)
         options.report(report)
       }
@@ -84,26 +93,31 @@ function hasBlocks(lesson: Lesson): lesson is Lesson & { lab: string } {
   return lesson.lab !== null && lesson.blocks.length > 0
 }
 
-function groupByLab(
-  lessons: readonly (Lesson & { lab: string })[],
-): ReadonlyMap<string, readonly Lesson[]> {
-  const groups = new Map<string, Lesson[]>()
-  for (const lesson of lessons) {
-    groups.set(lesson.lab, [...(groups.get(lesson.lab) ?? []), lesson])
-  }
-  return groups
+/** The lessons that one lab runs in turn. */
+interface Group {
+  readonly lab: string
+  readonly lessons: readonly Lesson[]
+}
+
+/** A recording begins with a new lab, because after a reset it would contain the evidence of the earlier lesson. */
+function groupsOf({ lessons, record }: LessonRunOptions): Group[] {
+  const groups = Map.groupBy(lessons.filter(hasBlocks), (lesson) =>
+    record ? partsOf(lesson, lessons)[0] : lesson.lab,
+  )
+  return [...groups.values()].map((group) => ({ lab: group[0]?.lab ?? '', lessons: group }))
 }
 
 async function* runGroup(
-  lab: string,
-  lessons: readonly Lesson[],
-  { lessons: all, start, signal, enough }: LessonRunOptions,
+  { lab, lessons }: Group,
+  { lessons: all, start, signal, enough, record }: LessonRunOptions,
 ): AsyncGenerator<LessonReport> {
   let running: LessonLab | undefined
   let before: { readonly lesson: Lesson; readonly problem: string } | undefined
+  const recorded: RecordedLesson[] = []
+  const margin = async () => record && pause(RECORDING_MARGIN_MS, undefined, { signal })
   try {
     for (const lesson of lessons) {
-      if (enough?.aborted) return
+      if (enough?.aborted) break
       const began = performance.now()
       const since = () => Math.round(performance.now() - began)
       let readyMs = 0
@@ -116,7 +130,16 @@ async function* runGroup(
           if (!running) running = await start(lab)
           else if (!earlier) await running.reset()
           readyMs = since()
-          blocks = await runBlocks(lesson, running.agent, signal)
+          if (!earlier) await margin()
+          const takes: Take[] = []
+          blocks = await runBlocks(
+            lesson,
+            running.agent,
+            signal,
+            record && ((take) => takes.push(take)),
+          )
+          await margin()
+          if (blocks.every(({ ok }) => ok)) recorded.push({ lesson, takes })
         }
       } catch (error) {
         signal.throwIfAborted()
@@ -129,4 +152,5 @@ async function* runGroup(
   } finally {
     await running?.[Symbol.asyncDispose]()
   }
+  if (running && recorded.length > 0) await record?.(running, recorded)
 }

@@ -15,6 +15,8 @@ export interface Place {
   readonly lesson: OwnLesson
   /** Absent if the lesson has no lab, or one that is broken. */
   readonly playground?: LessonLink | undefined
+  /** The address of the lesson's recording. */
+  readonly recording?: string | undefined
 }
 
 /** The page must have its sidebar already. The lesson's mistakes are shown above its text. */
@@ -33,7 +35,7 @@ export function fillLesson(page: Root, place: Place, body: LessonBody): void {
   fillNeighbour(page, 'a[rel=next]', all[at + 1])
 }
 
-function fillHead(page: Root, { outline, module, lesson }: Place): void {
+function fillHead(page: Root, { outline, module, lesson, recording }: Place): void {
   setText(page, 'title', `${lesson.title} | ${outline.title}`)
   remove(page, 'meta[property]')
   setProperties(page, 'meta[name=description]', { content: lesson.description ?? '' })
@@ -42,6 +44,7 @@ function fillHead(page: Root, { outline, module, lesson }: Place): void {
     module: module.label,
     title: lesson.title,
     lab: lesson.lab,
+    recording,
     lesson: lesson.reference ? undefined : lesson.id,
     'first-part': firstPart,
     'part-tasks': partTasks?.join(' '),

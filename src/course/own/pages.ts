@@ -1,10 +1,12 @@
 /** The pages of a course of one's own. The course is read for each page, so a reload shows the author's last change. */
 import { hash } from 'node:crypto'
+import { existsSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Root } from 'hast'
 import { toHtml } from 'hast-util-to-html'
 import { htmlToHast } from 'satteri'
+import { recordingFileOf, recordingPathOf } from '../../evidence/recording/index.ts'
 import { extendsHalab } from '../../grading/labs/extension.ts'
 import { loadLab } from '../../grading/labs/load.ts'
 import { lessonLink } from '../../site/playground/lesson-link.ts'
@@ -23,6 +25,8 @@ export interface CoursePage {
 export interface CoursePages {
   /** What the course has at this path, such as `/start/my-lab/`; undefined if it has nothing there. */
   at(path: string): Promise<CoursePage | undefined>
+  /** The recording of one of the course's lessons at this path. */
+  recordingAt(path: string): Promise<Buffer | undefined>
   /** The HTML for a path at which there is nothing. */
   notFound(): Promise<string>
 }
@@ -93,7 +97,7 @@ export function coursePages(root: string, dist: string): CoursePages {
     const playground = lab && lessonLink(lab.spec)
     fillLesson(
       withListings(page, course),
-      { outline, module, lesson, playground },
+      { outline, module, lesson, playground, recording: recordingOf(root, lesson.id) },
       lessonBody(root, lesson),
     )
     return toHtml(page)
@@ -110,6 +114,13 @@ export function coursePages(root: string, dist: string): CoursePages {
       const text = await htmlAt(path)
       return text === undefined ? undefined : { type: 'text/html', text }
     },
+    async recordingAt(path) {
+      if (!path.startsWith('/recordings/')) return undefined
+      const lesson = lessonsIn(await readOutline(root)).find(
+        ({ id }) => recordingOf(root, id) === path,
+      )
+      return lesson && readFile(join(root, recordingFileOf(lesson.id)))
+    },
     notFound: async () =>
       toHtml(withListings(parsed(await readFile(join(dist, '404.html'), 'utf8')), await read())),
   }
@@ -120,6 +131,10 @@ interface Course {
   /** Whether the course adds to halab's. Otherwise it replaces it. */
   readonly adds: boolean
 }
+
+/** The address of the lesson's recording, if it has one. */
+const recordingOf = (root: string, id: string): string | undefined =>
+  existsSync(join(root, recordingFileOf(id))) ? `${recordingPathOf(id)}.jsonl.gz` : undefined
 
 const parsed = (html: string): Root => htmlToHast(html) as Root
 

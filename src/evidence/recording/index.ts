@@ -9,5 +9,12 @@ export {
   headLine,
   parseRecording,
 } from './recording.ts'
-export { downsampled } from './downsample.ts'
+export { downsampled, linesUntil } from './downsample.ts'
 export { readRecording } from './read.ts'
+export {
+  type OutputEvent,
+  RECORDING_ENDING,
+  type RecordedStep,
+  recordingFileOf,
+  recordingPathOf,
+} from './steps.ts'

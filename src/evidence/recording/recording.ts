@@ -1,6 +1,7 @@
 import { HalabError } from '../../lib/errors.ts'
 import type { Evidence } from '../../wire/evidence.ts'
 import type { EngineName, NodeSummary, TaskSummary } from '../../wire/lab.ts'
+import { type RecordedStep, isStep } from './steps.ts'
 
 /** The first line of the file. */
 export interface RecordingHead {
@@ -30,6 +31,8 @@ export interface RecordingHead {
    */
   readonly from?: number
   readonly to?: number
+  /** Only in the recording of a lesson: its blocks, in order. */
+  readonly steps?: readonly RecordedStep[]
 }
 
 export interface Recording {
@@ -86,6 +89,8 @@ function headOf(text: string): RecordingHead {
       throw bad(1, `${key} is not a number`)
   if (!isListOf(value['nodes'], ['name', 'role', 'address'])) throw bad(1, 'nodes are not a list')
   if (!isListOf(value['tasks'], ['id', 'title'])) throw bad(1, 'tasks are not a list')
+  const { steps = [] } = value
+  if (!Array.isArray(steps) || !steps.every(isStep)) throw bad(1, 'steps are not a list')
   return value as unknown as RecordingHead
 }
 

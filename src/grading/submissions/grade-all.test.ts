@@ -68,6 +68,7 @@ test('each submission that cannot be graded gets its own result', async () => {
     'e.jsonl.gz': gzipSync(recording('failover-timing') + '['.repeat(6_000_000), { level: 1 }),
     'f.jsonl': recording('failover-timing', { n: 2, ms: 1e300, kind: 'lab' }),
     'g.jsonl': recording('failover-timing') + '\n'.repeat(1_000_000),
+    'h.jsonl': recording('failover-timing').replace('{', '{"steps":[],'),
   }
   expect(codesOf((await graded(files, state.path)).results)).toEqual([
     'a fail empty-submission',
@@ -77,6 +78,7 @@ test('each submission that cannot be graded gets its own result', async () => {
     'e error too-big',
     'f error bad-recording',
     'g error too-big',
+    'h error bad-recording',
   ])
 })
 

@@ -19,6 +19,14 @@ export async function judgeRecording(
     throw new HalabError('other-lab', `${file.path} is a run of ${head.lab.slice(0, 60)}.`, {
       hint: `Submit a recording of ${id}.`,
     })
+  if (head.steps)
+    throw new HalabError(
+      'bad-recording',
+      `${file.path} is the course's own recording of a lesson.`,
+      {
+        hint: 'Submit a recording of your own run.',
+      },
+    )
   const limit = AbortSignal.timeout(timeoutMs)
   const replayed = replay(lab, head, lines, AbortSignal.any([signal, limit]))
   const { verdicts, taken } = await replayed.catch((cause: unknown) => {

@@ -9,11 +9,14 @@ import {
   type BlockRow,
   type Lesson,
   type LessonReport,
+  LABS_WHILE_RECORDING,
   LESSON_SEED,
+  isPlayed,
   lessonsLeft,
   readCourse,
   runLessons,
   withEarlierParts,
+  withInvestigations,
 } from '../../../course/check/index.ts'
 import { checkoutDir } from '../../../lib/paths.ts'
 import { type EngineName, needsKind } from '../../../wire/lab.ts'
@@ -24,6 +27,7 @@ import { noteLeftOut, ownEngine, requireKindFor } from '../machine/lab-engine.ts
 import { programsOfLabs } from '../machine/lab-programs.ts'
 import { lessonMistakes } from '../../output/lesson-mistakes.ts'
 import { prepare } from '../machine/prepare.ts'
+import { writeRecordings } from './record-lessons.ts'
 
 export interface LessonsOptions extends ForCourse {
   /**
@@ -41,6 +45,8 @@ export interface LessonsOptions extends ForCourse {
   readonly minutes?: number
   /** Number of labs that run at the same time. */
   readonly jobs?: number
+  /** Whether each lesson that gives the expected results also gets a new recording. */
+  readonly record?: boolean
 }
 
 /**
@@ -52,15 +58,17 @@ export async function lessons(
   io: Io,
   signal: AbortSignal,
 ): Promise<number> {
-  const { only, seed = LESSON_SEED, minutes, jobs, course: root = checkoutDir } = options
+  const { only, seed = LESSON_SEED, minutes, record, course: root = checkoutDir } = options
+  const jobs = record ? jobsToRecord(options.jobs) : options.jobs
   const all = await loadLabs(root)
   const mistakes = await lessonMistakes(root, all)
   // A mistake with an empty `path` means that a lesson cannot be read. Other lessons can still be run by their names.
   const unreadable = mistakes.filter(({ path }) => path === '')
-  const readable = await readCourse(
+  const written = await readCourse(
     root,
     unreadable.map(({ file }) => file),
   )
+  const readable = record ? await withInvestigations(root, written) : written
   const isFound = (word: string) => readable.some((lesson) => isMeant(lesson, word))
   if (only.length === 0 || !only.every(isFound)) mustBeFine(unreadable[0])
   mustBeFine(
@@ -81,7 +89,10 @@ export async function lessons(
     const launched = launching.then(async () => {
       const programs = await programsOfLabs([lab], root)
       const request = { lab, course: root, engine, seed, programs, unattended: true }
-      return launchRun({ ...request, oneOfMany: chosen.length > 1 && jobs !== 1 }, signal)
+      return launchRun(
+        { ...request, oneOfMany: !record && chosen.length > 1 && jobs !== 1 },
+        signal,
+      )
     })
     launching = launched.catch(() => undefined)
     return launched
@@ -91,10 +102,20 @@ export async function lessons(
     signal,
     ...(jobs !== undefined && { jobs }),
     ...(minutes !== undefined && { enough: AbortSignal.timeout(minutes * 60_000) }),
+    ...(record && {
+      record: ({ name }, recorded) =>
+        writeRecordings(
+          name,
+          recorded.filter(({ lesson }) => isPlayed(lesson, readable)),
+          root,
+          io,
+        ),
+    }),
     start: async (lab) => {
       const agent = await launch(lab)
       const run = await gateRun(agent, signal)
       return {
+        name: run.name,
         agent,
         reset: () => run.reset(),
         [Symbol.asyncDispose]: () => endRun(run.name),
@@ -107,6 +128,13 @@ export async function lessons(
   if (left.length > 0) note(io, `Stopped after ${minutes} minutes. Not started: ${left.join(', ')}`)
   if (io.json) printJson(io, reports)
   return left.length === 0 && reports.every(isFine) ? EXIT.done : EXIT.no
+}
+
+function jobsToRecord(jobs = LABS_WHILE_RECORDING): number {
+  if (jobs <= LABS_WHILE_RECORDING) return jobs
+  throw new HalabError('usage', `--record runs at most ${LABS_WHILE_RECORDING} labs at a time`, {
+    hint: 'More labs would slow each other down, and the recorded times would be wrong. Leave out --jobs.',
+  })
 }
 
 function mustBeFine(mistake: Advice | undefined): void {

@@ -57,6 +57,7 @@ interface LessonsWords extends ForCourse {
   readonly seed?: number
   readonly jobs?: number
   readonly minutes?: number
+  readonly record?: boolean
 }
 
 export function addAuthorCommands(command: AddCommand, io: Io, end: End): void {
@@ -125,6 +126,7 @@ export function addAuthorCommands(command: AddCommand, io: Io, end: End): void {
     .option('--seed <n>', 'seed for the random choices of a lab', wholeNumber)
     .option('--jobs <n>', 'how many labs to run at the same time, 3 by default', positiveNumber)
     .option('--minutes <n>', 'start no lesson after this many minutes, and fail', positiveNumber)
+    .option('--record', 'keep each run beside its lesson, for readers without a lab')
     .action(async (only: string[], options: LessonsWords) => {
       const { lessons } = await import('./lessons.ts')
       using stop = stopSignals()

@@ -18,6 +18,7 @@ const SOURCES = [
   'docs',
   'labs',
   'package-lock.json',
+  'src/course/check',
   'src/lib/duration.ts',
   'src/lib/errors.ts',
   'src/evidence/debriefing',
