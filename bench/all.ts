@@ -20,6 +20,7 @@ const ALL = [
   'history',
   'timeline',
   'page',
+  'recording',
   'verdict',
   'grade',
   'swap',

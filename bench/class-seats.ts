@@ -137,7 +137,7 @@ export function watchClass(staff: Visitor, verdicts: Verdicts): Disposable {
 
 /** The maps of a real lab in which a worker dies. */
 async function recordedMaps(): Promise<readonly MapState[]> {
-  const file = join(checkoutDir, 'src/site/public/recordings/worker-dies.jsonl.gz')
+  const file = join(checkoutDir, 'content/nodes/surviving-a-lost-worker.recording.jsonl.gz')
   const { head, lines } = parseRecording(gunzipSync(await readFile(file)).toString())
   let map = initialMap(head.nodes)
   return lines.map((line) => (map = reduceMap(map, line))).slice(lines.length / 2)

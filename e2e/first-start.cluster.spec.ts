@@ -1,6 +1,7 @@
 /** The first start on a machine: the course is served while the programs for labs are still missing. */
 import { freshMachine, PACKAGES } from './support/fresh-machine.ts'
 import { type Halab, startHalab } from './support/halab.ts'
+import { screenOf } from './support/recording.ts'
 import { expect, expectAccessible, test } from './support/test.ts'
 
 async function served(env: NodeJS.ProcessEnv): Promise<Halab & AsyncDisposable> {
@@ -17,10 +18,7 @@ test('the course can be used at once, and a lab starts by itself when its progra
   await using halab = await served(machine.env)
 
   await page.goto(await halab.link('/'))
-  const replay = page.locator('.hero .replay')
-  await replay.getByRole('button', { name: 'Play' }).click()
-  await expect(replay.getByLabel('Time in the recording')).not.toHaveValue('0')
-  await replay.getByRole('button', { name: 'Pause' }).click()
+  await expect(page.locator('.hero .cluster-map .node').first()).toBeVisible()
 
   // The reader asks for the lab in the list of lessons, and then opens its lesson.
   await page.locator('.course summary').first().click()
@@ -46,8 +44,17 @@ test('the course can be used at once, and a lab starts by itself when its progra
   await expect(panel.getByRole('alert')).toBeHidden()
   await expectAccessible(page)
 
+  // Meanwhile, the lesson plays its recording.
+  await page.locator('.run-button').first().click()
+  await expect(screenOf(page)).toContainText('kube-scheduler')
+  await expect(page.locator('.recording-banner')).toContainText(/will take .*minute/)
+
   await machine.finish()
-  await expect(page.locator('.head-state')).toHaveText(/^ready in /, { timeout: 300_000 })
+  await expect(page.locator('.recording-banner')).toContainText('Your live lab is ready', {
+    timeout: 300_000,
+  })
+  await page.getByRole('button', { name: 'Switch to the live lab' }).click()
+  await expect(page.locator('.head-state')).toHaveText(/^ready in /)
   // The browser reports each refused request in its console.
   expect(complaints.splice(0).filter((each) => !each.includes('409'))).toEqual([])
   await page.close()

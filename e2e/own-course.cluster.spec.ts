@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { createLab } from '../src/course/own/new-lab.ts'
 import { type Halab, startHalab } from './support/halab.ts'
 import { expectPassed, startLab, task, terminalText } from './support/lab.ts'
+import { click, playLesson, screenOf } from './support/recording.ts'
 import { expect, expectAccessible, test } from './support/test.ts'
 
 let course: string
@@ -45,6 +46,15 @@ test('a new lab is solved with the buttons of its lesson', async ({ page }) => {
   await expect(page.locator('.progress-lesson')).toHaveAttribute('data-standing', 'done')
   await page.getByRole('link', { name: 'My certificate' }).click()
   await expect(page.locator('.certificate-deed')).toContainText('the course “Our <b>team</b>”')
+})
+
+test('a lesson is recorded, and plays from that recording', async ({ page }) => {
+  test.setTimeout(300_000)
+  await own.cli('lessons', '--record', '--course', course)
+  await page.goto(await own.link('/start/my-lab/'))
+  await page.getByRole('button', { name: 'Watch the recording' }).click()
+  await playLesson(page, click)
+  await expect(screenOf(page)).toContainText('Pending')
 })
 
 test('a lesson opens the cluster of its lab in the playground', async ({ page }) => {

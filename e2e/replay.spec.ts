@@ -6,21 +6,24 @@ const FAILOVER = fileURLToPath(
   new URL('../src/site/public/recordings/leader-loses-power.jsonl.gz', import.meta.url),
 )
 
-test('the front page replays a real failover, with buttons, keys and a text description', async ({
+test('a visitor breaks the front page’s cluster by keyboard, and can link to the fault', async ({
   page,
   halab,
 }) => {
   await page.goto(await halab.link('/'))
   const replay = page.locator('.hero .replay')
   const [map, slider] = [replay.locator('.cluster-map'), replay.getByLabel('Time in the recording')]
-  await expect(map.locator('.row[data-tone=lead]')).toHaveCount(3)
-  // With reduced motion, nothing moves until Play is pressed.
-  await expect(replay.getByRole('button', { name: 'Play' })).toBeVisible()
+  await expect(map.locator('[data-node=cp-1] .row[data-tone=lead]')).toHaveCount(3)
+  await expectAccessible(page)
+  await map.locator('[data-node=cp-1] .node-head').press('Enter')
+  await page.getByRole('menuitem', { name: 'Power off cp-1, the leader' }).press('Enter')
+  await expect(page.locator('.break-title')).toBeFocused()
+  await expect(map.locator('[data-power=off]')).toHaveCount(1)
+  await expect(page).toHaveURL(/\?break=leader-power$/)
 
-  await replay.getByRole('button', { name: 'Play' }).click()
-  await expect(slider).not.toHaveValue('0')
+  await page.reload()
+  await expect(map.locator('[data-power=off]')).toHaveCount(1)
   await replay.getByRole('button', { name: 'Pause' }).click()
-
   await replay.getByText('What happens, in words').click()
   const lost = replay.getByRole('listitem').filter({ hasText: /:\d\d cp-\d lost power$/ })
   await lost.getByRole('button').click()

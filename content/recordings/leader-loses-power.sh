@@ -1,5 +1,5 @@
 # lab: failover-timing
-# title: The node of the acting controller manager loses power
+# title: The active controller manager's node loses power
 holder() { kubectl -n kube-system get lease "$1" -o jsonpath='{.spec.holderIdentity}'; }
 held_elsewhere() { # LEASE NODE
   local now

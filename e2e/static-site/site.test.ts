@@ -9,6 +9,10 @@ import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest
 import playwright from '../../playwright.config.ts'
 import { readCourse } from '../../src/course/check/course.ts'
 import { checkoutDir } from '../../src/lib/paths.ts'
+import { FAULTS } from '../../src/site/replay/faults.ts'
+import { isKindLab } from '../../src/site/modules.ts'
+import { ROUTES } from '../../src/site/routes.ts'
+import { click, enter, investigateSlowMotion, playLesson, screenOf } from '../support/recording.ts'
 import { serveFiles } from './file-server.ts'
 
 /** The base begins like the addresses of a module, so that it cannot be told from them by its text. */
@@ -96,7 +100,7 @@ test('every page loads all its files from below the base', async () => {
   expect(loaded.join()).toContain('Inter')
 })
 
-test.for(['', 'etcd/quorum/', 'replay/?recording=quorum-lost'])(
+test.for(['etcd/quorum/', 'replay/?recording=quorum-lost'])(
   'a recording plays on /%s',
   async (path) => {
     await page.goto(site + path)
@@ -108,6 +112,59 @@ test.for(['', 'etcd/quorum/', 'replay/?recording=quorum-lost'])(
     await shows(place.locator('.cluster-map .node').first()).toBeVisible()
   },
 )
+
+test('each fault of the front page has a link, and begins with the same leader', async () => {
+  for (const { id } of FAULTS) {
+    await page.goto(`${site}?break=${id}`)
+    await shows(page.locator('.break-title')).toHaveText(/^Recording: /)
+    await shows(page.locator('.hero .news')).not.toBeEmpty()
+    await page.getByRole('button', { name: 'Pause' }).click()
+    await page.getByLabel('Time in the recording').press('Home')
+    await shows(page.locator('[data-node=cp-1] .row[data-tone=lead]'), id).toHaveCount(3)
+  }
+})
+
+test.for([
+  ['with a mouse', 1440, click],
+  ['on a phone', 390, click],
+  ['by keyboard', 1440, enter],
+] as const)('a visitor takes the one-hour route and an incident %s', async ([, width, press]) => {
+  await page.setViewportSize({ width, height: 900 })
+  await page.goto(site)
+  await press(page.getByRole('link', { name: /^I have about an hour/ }))
+  for (const [i, id] of (ROUTES[0]?.lessons ?? []).entries()) {
+    if (i > 0) await press(page.locator('.route-steps a[data-route=one-hour]'))
+    await shows(page).toHaveURL(`${site}${id}/`)
+    await playLesson(page, press)
+    await shows(page.getByText('passed in the recording').first()).toBeVisible()
+    await shows(page.locator('.recording-beside .cluster-map')).toHaveCount(width === 390 ? 1 : 0)
+  }
+  await screenOf(page).press('k')
+  const install = page.locator('.recording-refusal').getByRole('link', { name: 'install halab' })
+  await shows(install).toHaveAttribute('href', `${BASE}manual/install/`)
+  await page.goto(`${site}incidents/slow-motion/`)
+  await investigateSlowMotion(page, press)
+})
+
+test('every lesson with a lab plays to its last block', async () => {
+  const lessons = (await readCourse(checkoutDir)).filter(({ lab }) => lab && !isKindLab(lab))
+  for (const { id, module, continues } of lessons) {
+    await page.goto(`${site}${id}/`)
+    if (module !== 'incidents' || continues) {
+      await playLesson(page, click)
+      continue
+    }
+    await page.locator('.run-button').first().click()
+    await shows(screenOf(page).locator('.recording-output'), id).not.toBeEmpty()
+    const choices = page.locator('.investigation-choices')
+    for (const cause of await choices.nth(1).getByRole('button').all()) await cause.click()
+    for (const way of await choices.nth(2).getByRole('button').all()) {
+      await way.click()
+      await page.getByRole('button', { name: 'Skip the wait' }).click()
+      await shows(page.locator('.investigation-result').last(), id).toContainText('The outage')
+    }
+  }
+})
 
 test('search finds a lesson', async () => {
   await page.goto(site)

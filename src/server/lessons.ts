@@ -51,6 +51,9 @@ function answerWith(pages: CoursePages, app: FastifyInstance): void {
   app.addHook('preHandler', async (request, reply) => {
     if (request.routeOptions.url !== '/*' && request.routeOptions.url !== '/') return
     const [path = ''] = request.url.split('?')
+    const recording = await pages.recordingAt(path)
+    if (recording)
+      return reply.header('cache-control', 'no-cache').type('application/gzip').send(recording)
     const page = await pages.at(path)
     if (page)
       return reply

@@ -7,6 +7,7 @@ import {
   installationOf,
   isQueued,
   isStarting,
+  isWatching,
   labState,
   subscribe,
 } from '../lab-state/store.ts'
@@ -88,6 +89,7 @@ function stateKind(state: LabState): string {
 function stateWords(state: LabState): string {
   const { run, endedRun, connection, map, woken } = state
   const installation = installationOf(state)
+  if (isWatching(state)) return 'recording, not live'
   if (installation) return installation.error ? 'not installed' : 'installing…'
   if (isQueued(state)) return 'in the queue…'
   if (isStarting(state)) return 'starting…'

@@ -13,7 +13,9 @@ import {
   installationOf,
   isQueued,
   isStarting,
+  isWatching,
   subscribe,
+  update,
 } from '../lab-state/store.ts'
 
 type Scene =
@@ -26,6 +28,7 @@ type Scene =
   | 'ended'
   | 'elsewhere'
   | 'live'
+  | 'recording'
 
 export class LabStage extends HTMLElement {
   #abort: AbortController | undefined
@@ -112,6 +115,7 @@ const troubleOf = ({ run, unwritten }: LabState): ErrorBody | null =>
 function sceneOf(state: LabState): Scene {
   const { session, run, lab, elsewhere } = state
   if (session === 'unknown') return 'waiting'
+  if (isWatching(state)) return 'recording'
   if (session === 'absent') return 'absent'
   if (session === 'none') return 'no-session'
   if (installationOf(state)) return 'installing'
@@ -138,7 +142,7 @@ function sceneKey(
 ): string {
   if (scene === 'live') return STARTING + (run?.name ?? '')
   if (scene === 'elsewhere') return `${scene} ${run?.name ?? ''}`
-  if (scene !== 'start') return scene
+  if (scene !== 'start') return `${scene} ${pageFacts().recording}`
   const others = otherRuns.map(({ name }) => name)
   // The parts of a split lesson have the same lab, but not the same next lesson.
   const { lesson } = pageFacts()
@@ -150,17 +154,28 @@ const PANELS: Record<
   (state: LabState) => HTMLElement[]
 > = {
   waiting: () => [],
+  recording: () => {
+    void import('../recorded/lab-recording.ts')
+    return [document.createElement('lab-recording')]
+  },
   absent: () => [rare((panels) => panels.noServer(), 'notice')],
-  'no-session': () => [rare((panels) => panels.noSession(), 'notice')],
-  start: (state) => [startOrObstacle(state)],
+  'no-session': () => [rare((panels) => panels.noSession(), 'notice'), ...recordingOffer()],
+  start: (state) => [startOrObstacle(state), ...recordingOffer()],
   installing: () => {
     void import('./lab-installing.ts')
-    return [document.createElement('lab-installing')]
+    return [document.createElement('lab-installing'), ...recordingOffer()]
   },
   queued: () => {
     void import('./lab-waiting.ts')
-    return [document.createElement('lab-waiting')]
+    return [document.createElement('lab-waiting'), ...recordingOffer()]
   },
+}
+
+function recordingOffer(): HTMLElement[] {
+  const { recording, lab } = pageFacts()
+  const watch = button('Watch the recording', 'btn', () => update({ watched: lab }))
+  const words = 'No lab yet? This lesson also plays as a recording of a real run. '
+  return recording === null ? [] : [el('p', { class: 'recording-hint' }, words, watch)]
 }
 
 /** A panel that few readers see. Its words are loaded on demand, so that a lesson loads without them. */

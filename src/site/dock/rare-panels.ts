@@ -1,5 +1,6 @@
 /** The words of the dock for a missing server or session, a lab with a mistake, a machine without kind, and other running labs. Loaded on demand. */
 import type { LabListing } from '../../wire/server-api.ts'
+import { onSite } from '../base.ts'
 import { coded, el, setAttributes, setText } from '../elements/dom.ts'
 import { stepAfter } from '../lab-state/course-lessons.ts'
 import { labState } from '../lab-state/store.ts'
@@ -12,6 +13,7 @@ export const noServer = (): readonly HTMLElement[] => [
   el('p', {}, 'To use the labs, start halab on your machine with'),
   el('pre', { class: 'notice-command' }, 'halab serve'),
   el('p', {}, 'or, in a checkout, with “npm start”, and open the link that it prints.'),
+  el('p', {}, el('a', { href: onSite('/manual/install/') }, 'How to install halab')),
 ]
 
 export function noSession(): readonly HTMLElement[] {

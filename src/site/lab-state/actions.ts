@@ -31,7 +31,9 @@ export async function enterPage(page: PageFacts) {
   entering.abort()
   entering = new AbortController()
   const { signal } = entering
-  update({ lab: page.lab, error: null })
+  // A link that names a block leads into the recording.
+  const watched = location.hash.startsWith('#block-') ? { watched: page.lab } : {}
+  update({ lab: page.lab, error: null, askedBlock: null, ...watched })
   for (let tries = 1; (await lookAround(page)) === 'unreached'; tries += 1) {
     if (await waitOrWake(backOffMs(tries), signal).catch(() => true)) return
   }

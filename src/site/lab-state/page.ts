@@ -8,6 +8,10 @@ export interface PageFacts {
   readonly lesson: string | null
   readonly module: string | null
   readonly title: string | null
+  /** The address of the lesson's recording, or of its investigation. */
+  readonly recording: string | null
+  /** `OWNER/NAME` on GitHub, in a copy that was published from there. */
+  readonly repository: string | null
   /**
    * The run that a lab's separate window shows; an empty string if the window's address names no run. Null on every
    * other page.
@@ -21,6 +25,8 @@ export function pageFacts(): PageFacts {
     lesson: meta('lesson'),
     module: meta('module'),
     title: meta('title'),
+    recording: meta('recording'),
+    repository: meta('repository'),
     run: meta('window') && (new URLSearchParams(location.search).get('run') ?? ''),
   }
 }

@@ -1,6 +1,7 @@
 /** The page's knowledge of the lab, in one object. Elements subscribe to it and read it; `actions.ts` writes it. */
 import type { ErrorBody } from '../../lib/errors.ts'
 import type { TerminalSummary } from '../../wire/agent-api.ts'
+import type { VerdictObservation } from '../../wire/evidence.ts'
 import type { Installation } from '../../wire/installation.ts'
 import type { LabLearner, PersonSummary } from '../../wire/person.ts'
 import type { EngineName, RunSummary } from '../../wire/lab.ts'
@@ -14,6 +15,7 @@ import type {
   StartRequest,
 } from '../../wire/server-api.ts'
 import type { MapState } from '../../wire/state.ts'
+import { pageFacts } from './page.ts'
 import { readSetting } from './settings.ts'
 
 /**
@@ -36,6 +38,9 @@ export type RunEnd = 'ended' | 'not-shown'
 export interface TakenHint extends Hint {
   readonly code: string
 }
+
+/** The verdicts at one moment of a recording, by task. */
+export type RecordedVerdicts = Readonly<Record<string, VerdictObservation>>
 
 export interface LabState {
   readonly session: SessionState
@@ -106,6 +111,12 @@ export interface LabState {
   /** The latest event, in words. */
   readonly news: string
   readonly error: ErrorBody | null
+  /** The lab whose recording the reader watches, although this server could run it. */
+  readonly watched: string | null
+  /** The position of the block whose button was pressed, until the recording plays it. */
+  readonly askedBlock: number | null
+  /** What the task cards show while a recording plays. These verdicts are never stored. */
+  readonly recorded: RecordedVerdicts | null
 }
 
 export const NO_RUN = {
@@ -144,6 +155,9 @@ let state: LabState = {
   installing: {},
   engine: readSetting('engine') === 'kind' ? 'kind' : 'namespaces',
   error: null,
+  watched: null,
+  askedBlock: null,
+  recorded: null,
 }
 
 /** The lab's current time in ms since `up`; null while it is unknown. */
@@ -170,6 +184,11 @@ export function isQueued({ queued, lab, run }: LabState): boolean {
 /** The installation for which the page's lab waits, if there is one. */
 export function installationOf({ installing, lab, run }: LabState): Installation | undefined {
   return run === null && lab !== null ? installing[lab] : undefined
+}
+
+/** True if the pane shows the recording of the page's lesson instead of its lab. */
+export function isWatching({ session, watched, lab }: LabState): boolean {
+  return lab !== null && (session === 'absent' || watched === lab) && pageFacts().recording !== null
 }
 
 /** Returns the engine that the reader has chosen, if the page's lab can run on it; otherwise the lab's own. */

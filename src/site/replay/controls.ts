@@ -36,6 +36,7 @@ export function replayControls(player: Player): HTMLElement {
     setAttributes(sign, { d: player.playing ? PAUSE : PLAY })
     setAttributes(play, { 'aria-label': player.playing ? 'Pause' : 'Play' })
     slider.valueAsNumber = at
+    speed.value = String(player.speed)
     setAttributes(slider, { 'aria-valuetext': `${clock(at)} of ${length}` })
     slider.style.setProperty('--done', `${(at / (player.to - player.from)) * 100}%`)
     setText(time, words)

@@ -1,6 +1,7 @@
-import { statSync } from 'node:fs'
+import { gzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
 import { initialMap, reduceMap } from '../../evidence/map/lab-map.ts'
+import { formatRecording } from '../../evidence/recording/index.ts'
 import { playbackNamed, recordingNames } from './recordings.ts'
 
 /** Largest size of a recording. A page with several recordings may be read over a phone's network. */
@@ -10,7 +11,7 @@ describe.each(recordingNames())('the recording %s', (name) => {
   const { head, lines, timeline, from, to, story, mapAt, toldAt } = playbackNamed(name)
 
   it('is small and starts before it ends', () => {
-    expect(statSync(`src/site/public/recordings/${name}.jsonl.gz`).size).toBeLessThan(MAX_BYTES)
+    expect(gzipSync(formatRecording({ head, lines })).length).toBeLessThan(MAX_BYTES)
     expect(from).toBeLessThan(to)
     expect(story.every(({ ms }) => ms >= from && ms <= to)).toBe(true)
   })

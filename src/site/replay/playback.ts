@@ -52,7 +52,7 @@ export function playbackOf({ head, lines }: Recording): Playback {
     timeline,
     from,
     to,
-    story: story.filter(({ ms }) => ms >= from),
+    story: story.filter(({ ms }) => ms >= from && ms <= to),
     mapAt: (ms) => lastBefore(maps, ms)?.map ?? initialMap(head.nodes),
     toldAt: (ms) => lastBefore(story, ms)?.words ?? '',
   }

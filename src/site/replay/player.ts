@@ -13,6 +13,7 @@ export class Player {
   readonly from: number
   readonly to: number
   #ms: number
+  #until: number
   #speed = 1
   #playing = false
   #frame = 0
@@ -24,6 +25,7 @@ export class Player {
     this.from = from
     this.to = to
     this.#ms = from
+    this.#until = to
     signal.addEventListener('abort', () => this.pause())
   }
 
@@ -46,8 +48,9 @@ export class Player {
     this.#listeners.add(listener)
   }
 
-  /** Continues from the current position, or starts again if the recording has ended. */
-  play() {
+  /** Continues from the current position up to `until`, or starts again if the recording has ended. */
+  play(until = this.to) {
+    this.#until = until
     if (this.#playing) return
     if (this.#ms >= this.to) this.#ms = this.from
     this.#playing = true
@@ -80,9 +83,10 @@ export class Player {
 
   #tick(now: number) {
     const passed = Math.min(Math.max(0, now - this.#last), LONGEST_FRAME_MS)
-    this.#ms = Math.min(this.#ms + passed * this.#speed, this.to)
+    // A jump may have passed the place at which to stop.
+    this.#ms = Math.max(this.#ms, Math.min(this.#ms + passed * this.#speed, this.#until))
     this.#last = now
-    if (this.#ms >= this.to) return this.pause()
+    if (this.#ms >= this.#until) return this.pause()
     this.#tell()
     this.#frame = requestAnimationFrame((next) => this.#tick(next))
   }

@@ -9,6 +9,7 @@ import type { Recording } from '../../evidence/recording/index.ts'
 import { adoptStyles } from '../elements/adopt-styles.ts'
 import { button, el } from '../elements/dom.ts'
 import { ClusterMap } from '../map/cluster-map.ts'
+import type { MapMenus } from '../map/map-stage.ts'
 import { clock } from './clock.ts'
 import { replayControls } from './controls.ts'
 import { type Playback, playbackOf } from './playback.ts'
@@ -27,10 +28,32 @@ interface ReplayView {
  * Creates the view of a recording. The playback stops when `signal` aborts. Throws HalabError `bad-recording` if no map
  * can be made from the recording.
  */
-export function replayView(recording: Recording, signal: AbortSignal): ReplayView {
+export function replayView(
+  recording: Recording,
+  signal: AbortSignal,
+  menus?: MapMenus,
+): ReplayView {
   const playback = playbackOf(recording)
   const player = new Player(playback.from, playback.to, signal)
-  const map = new ClusterMap({ now: () => player.ms, rate: () => player.rate })
+  const element = el(
+    'div',
+    { class: 'replay' },
+    replayMap(playback, player, signal, menus),
+    replayTimeline(playback, player),
+    replayControls(player),
+    story(playback, player),
+  )
+  return { element, player, playback }
+}
+
+/** The map at the player's position. */
+export function replayMap(
+  playback: Playback,
+  player: Player,
+  signal: AbortSignal,
+  menus?: MapMenus,
+): HTMLElement {
+  const map = new ClusterMap({ now: () => player.ms, rate: () => player.rate, menus })
   signal.addEventListener('abort', () => map[Symbol.dispose]())
   map.show(playback.mapAt(player.ms))
   let rate = player.rate
@@ -42,15 +65,7 @@ export function replayView(recording: Recording, signal: AbortSignal): ReplayVie
     rate = player.rate
     ms = player.ms
   })
-  const element = el(
-    'div',
-    { class: 'replay' },
-    el('div', { class: 'replay-map' }, map.element),
-    replayTimeline(playback, player),
-    replayControls(player),
-    story(playback, player),
-  )
-  return { element, player, playback }
+  return el('div', { class: 'replay-map' }, map.element)
 }
 
 /**

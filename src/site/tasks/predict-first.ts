@@ -41,9 +41,10 @@ export class PredictFirst extends HTMLElement {
   /** True if the reader has seen the result: the task that demonstrates it is passed, or the whole lab once was. */
   get #seen(): boolean {
     const { task } = this.dataset
-    const { results, run, passedLabs } = labState()
+    const { results, run, passedLabs, recorded } = labState()
     const { lab } = pageFacts()
     if (task === undefined || passedLabs.includes(lab ?? '')) return true
+    if (recorded) return recorded[task]?.status === 'pass'
     // The results may still be those of the previous page's lab.
     const tasks = (run?.lab === lab && results?.tasks) || []
     return tasks.some(({ id, status }) => id === task && status === 'pass')

@@ -6,7 +6,7 @@ import { answerTask, checkTask, takeHint } from '../lab-state/actions.ts'
 import { showEvidence } from '../timeline/show-evidence.ts'
 import { errorWords } from '../elements/error-block.ts'
 import { button, coded, el, setAttributes, setText, setWords, svg } from '../elements/dom.ts'
-import { type LabState, type TakenHint, labState } from '../lab-state/store.ts'
+import { type LabState, type TakenHint, NO_RUN, labState } from '../lab-state/store.ts'
 
 type CardStatus = TaskResult['status'] | 'idle'
 
@@ -77,23 +77,28 @@ export class TaskCard {
     )
   }
 
-  update({ run, results, hints, labs, lab, passedLabs }: LabState) {
+  update(state: LabState) {
+    // A recording has no points, hints or answers, so its card is that of a lab that is not running.
+    const { run, results, hints, labs, lab }: LabState = state.recorded
+      ? { ...state, ...NO_RUN }
+      : state
+    const recorded = state.recorded?.[this.#id]
     const summary = labs
       .find(({ id }) => id === (run?.lab ?? lab))
       ?.tasks.find(({ id }) => id === this.#id)
     const result = results?.tasks.find(({ id }) => id === this.#id)
     // Without a running lab, the card shows the stored result. If the lab was passed before, all of its tasks were
     // passed.
-    const before = run === null && lab !== null && passedLabs.includes(lab)
-    const status: CardStatus = result?.status ?? (before ? 'pass' : 'idle')
+    const before = run === null && !state.recorded && state.passedLabs.includes(lab ?? '')
+    const status: CardStatus = (recorded ?? result)?.status ?? (before ? 'pass' : 'idle')
     const live = run !== null && result !== undefined
     const focused = this.element.contains(document.activeElement) ? document.activeElement : null
     if (summary) setText(this.#title, summary.title)
     setAttributes(this.element, { 'data-status': status })
     setAttributes(this.#sign, { d: SIGNS[status] })
-    setText(this.#pill, PILLS[status])
-    setWords(this.#why, verdictWords(result))
-    this.#why.hidden = !result?.message
+    setText(this.#pill, recorded && status === 'pass' ? 'passed in the recording' : PILLS[status])
+    setWords(this.#why, recorded?.message ?? verdictWords(result))
+    this.#why.hidden = !(recorded ?? result)?.message
     this.#evidence = result?.evidence ?? []
     this.#rests.hidden = this.#evidence.length === 0 || run?.covered !== undefined
     const open = live && status !== 'pass'

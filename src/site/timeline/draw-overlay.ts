@@ -138,12 +138,12 @@ const FUTURE_ALPHA = 0.62
 export function drawPlayhead(
   context: CanvasRenderingContext2D,
   ms: number,
-  { view, theme, width }: Scene,
+  { view, theme, width, hidesFuture }: Scene,
   place: Place,
   bottom: number,
 ): void {
   const x = Math.max(xOf(ms, view, place), place.left)
-  context.globalAlpha = FUTURE_ALPHA
+  context.globalAlpha = hidesFuture ? 1 : FUTURE_ALPHA
   context.fillStyle = theme('bg')
   context.fillRect(x, 0, width - x, bottom + 14)
   context.globalAlpha = 1

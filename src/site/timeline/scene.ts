@@ -13,6 +13,8 @@ export interface Scene {
   readonly measured: Measured | null
   /** The playback position in a recording. Everything after this position is drawn faintly. */
   readonly playhead: number | null
+  /** Set where the future would give a prediction away. */
+  readonly hidesFuture?: boolean
   /** Times of the evidence for a verdict, which are highlighted. */
   readonly lit: readonly number[]
 }

@@ -224,6 +224,7 @@ export abstract class TimelinePanel extends HTMLElement {
       width,
       height: heightOf(lanes),
       playhead: this.playhead,
+      hidesFuture: this.hasAttribute('data-hides-future'),
       cursor: this.#cursor,
       measured: this.#measured,
       lit: this.#lit,

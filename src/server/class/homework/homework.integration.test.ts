@@ -67,6 +67,8 @@ async function startClass() {
     ),
     'start/tour-explained/index.html': 'It was cp-2',
     'recordings/a-tour.jsonl.gz': gzipSync('{"lab":"tour"}\n'),
+    'recordings/start.welcome.json': '{}',
+    'figures/tour-explained.svg': '<svg/>',
     'recordings/other.jsonl.gz': gzipSync('{"lab":"spread"}\n'),
   }
   for (const [path, content] of Object.entries(files)) {
@@ -210,6 +212,8 @@ test('an exam gives nothing away, is handed in after a restart, and ends for eve
   expect([await ann.get('/runs'), await codeOf(ann.post('/runs', TOUR))]).toEqual([[], 'in-exam'])
   expect(await spoilers()).toEqual(['in-exam', 'in-exam', 0, 302, 302, 302, 302, 409, 409])
   expect((await fixture().ask('/recordings/other.jsonl.gz')).status).toBe(200)
+  expect((await fixture().ask('/recordings/start.welcome.json')).status).toBe(409)
+  expect((await fixture().ask('/figures/tour-explained.svg')).status).toBe(302)
   expect(await codeOf(owner.post('/labs/tour/solution'))).toBe('accepted')
   await expect.poll(() => labs.has(practice.name), PATIENT).toBe(false)
 

@@ -3,6 +3,7 @@ import { readdir, readFile } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { unescape } from 'node:querystring'
 import { gunzipSync } from 'node:zlib'
+import { recordingPathOf } from '../../../evidence/recording/index.ts'
 import type { CourseLesson } from '../../pool/course.ts'
 
 interface Spoiler {
@@ -24,6 +25,8 @@ export function findSpoilers(
   let recordings: Promise<ReadonlyMap<string, string>> | undefined
   return async (url) => {
     const path = unescape(unescape(url.split('?')[0] ?? '')).toLowerCase()
+    const recorded = course.find(({ id }) => path.includes(`${basename(recordingPathOf(id))}.`))
+    if (recorded?.lab) return { kind: 'recording', lab: recorded.lab }
     const lesson = course.find(({ id }) => id.endsWith(EXPLAINED) && path.includes(basename(id)))
     if (lesson?.lab) return { kind: 'lesson', lab: lesson.lab }
     if (!path.includes(RECORDING)) return undefined
