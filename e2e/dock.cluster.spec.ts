@@ -68,6 +68,7 @@ test('a terminal stays open when the page changes', async () => {
   await page.getByRole('link', { name: 'halab' }).click()
   await expect(page.locator('.xterm')).toBeHidden()
   await expect(page.locator('lesson-state[data-state=running]')).toHaveCount(1)
+  await page.locator('.course summary').first().click()
   await page
     .locator('main')
     .getByRole('link', { name: /^Welcome/ })

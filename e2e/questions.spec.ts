@@ -42,6 +42,7 @@ test('a single-choice question works by keyboard, explains the answer and keeps 
 test('a multiple-choice question and a number with a unit are judged', async ({ page, halab }) => {
   // Open the lesson by a link on another page, so that the code for questions is loaded only after the click.
   await page.goto(await halab.link('/'))
+  await page.locator('.course summary', { hasText: 'Leader election' }).click()
   await page
     .locator('main')
     .getByRole('link', { name: /^Leader election and Leases/ })

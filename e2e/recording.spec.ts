@@ -78,6 +78,12 @@ test('a learner in the queue watches the recording, and one press changes to the
   await page.getByRole('button', { name: 'Switch to the live lab' }).click()
   await expect(page.locator('lab-live')).toBeVisible()
   await expect(page.locator('lab-recording, [data-playing], .recording-offer')).toHaveCount(0)
+  await page.goto(`${page.url()}#block-1`)
+  await page.reload()
+  await expect(
+    page.locator('lab-live'),
+    'a link to a block leaves a running lab alone',
+  ).toBeVisible()
   // The browser reports each refused request in its console.
   complaints.length = 0
 })
@@ -87,4 +93,18 @@ test('an incident is investigated by keyboard', async ({ page, halab }) => {
   await page.getByRole('button', { name: 'Watch the recording' }).press('Enter')
   await investigateSlowMotion(page, enter)
   await expectAccessible(page)
+})
+
+test('on a phone, a step that is played from the pane appears at its block', async ({
+  page,
+  halab,
+}) => {
+  await page.setViewportSize({ width: 390, height: 844 })
+  await page.goto(await halab.link(LESSON))
+  await page.locator('.dock-switch').getByRole('button', { name: 'Lab' }).click()
+  await page.getByRole('button', { name: 'Watch the recording' }).click()
+  await page.getByRole('button', { name: 'Play the first step' }).click()
+  await expect(page.locator('main .recording-output')).toHaveText(/^cp-\d_/)
+  await expect(screenOf(page)).toBeInViewport()
+  await expect(page.locator('main .cluster-map').first()).toBeVisible()
 })

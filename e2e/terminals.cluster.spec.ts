@@ -232,6 +232,7 @@ test('several running labs are shown in a list', async () => {
   await expect(other).toBeHidden()
   // The page polls this route, so a request may be under way.
   await page.unrouteAll({ behavior: 'wait' })
+  await page.locator('.course summary').first().click()
   await page
     .locator('main')
     .getByRole('link', { name: /^Welcome/ })

@@ -177,7 +177,7 @@ test('search finds a lesson', async () => {
 test('a reader goes from the front page through the sidebar to the glossary and the progress', async () => {
   await page.goto(site)
   await page.getByRole('link', { name: 'Begin', exact: true }).click()
-  await shows(page.getByText('This copy of the course has no halab server')).toBeVisible()
+  await shows(page.getByText('A real lab run, replayed.')).toBeVisible()
 
   const inSidebar = page.locator(`#starlight__sidebar a[href="${BASE}etcd/quorum/"]`)
   if (!(await inSidebar.isVisible())) await page.locator('contents-button button').click()

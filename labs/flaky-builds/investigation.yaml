@@ -16,7 +16,7 @@ looks:
     run: |
       token=$(kubectl -n ci create token runner)
       for node in cp-1 cp-2 cp-3; do
-        echo $node $(for i in 1 2 3 4; do
+        echo $node $(for i in $(seq 12); do
           curl -sk -m 5 -o /dev/null -w '%{http_code} ' -H "Authorization: Bearer $token" https://$node:6443/api
         done)
       done

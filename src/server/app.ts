@@ -148,7 +148,7 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
   debriefingRoutes(app, context)
   classLabRoutes(app, context)
   agendaRoutes(app, context)
-  homeworkRoutes(app, context, dist)
+  homeworkRoutes(app, context, { dist, pages })
   teamRoutes(app, context)
   app.get(HEALTH_PATH, ALLOW.everyone, (_request, reply) => reply.type('text/plain').send('ok\n'))
   app.get('/metrics', ALLOW.owner, async (_request, reply) => {

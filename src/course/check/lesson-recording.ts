@@ -66,8 +66,8 @@ export function disguised({ head, lines }: Recording, disguises: Disguises): str
       const pattern = real.replace(/[^\w]/g, '\\$&')
       return text.replace(new RegExp(`(?<![\\w-])${pattern}(?![\\w-])`, 'g'), instead)
     }
-    const revive = (_: string, each: unknown): unknown =>
-      typeof each === 'string' ? disguises.reduce(replace, each) : each
+    const revive = (key: string, each: unknown): unknown =>
+      typeof each === 'string' && key !== 'kind' ? disguises.reduce(replace, each) : each
     return JSON.parse(JSON.stringify(value), revive) as T
   }
   const steps = head.steps?.map((step) => ({ ...step, output: clean(step.output) }))

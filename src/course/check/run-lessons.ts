@@ -152,5 +152,12 @@ async function* runGroup(
   } finally {
     await running?.[Symbol.asyncDispose]()
   }
-  if (running && recorded.length > 0) await record?.(running, recorded)
+  if (!running || recorded.length === 0) return
+  try {
+    await record?.(running, recorded)
+  } catch (error) {
+    const { message, hint = '' } = errorBody(error)
+    const problem = `it was not recorded: ${message}. ${hint}`
+    yield { lesson: recorded[0]?.lesson.id ?? '', lab, readyMs: 0, ms: 0, problem, blocks: [] }
+  }
 }

@@ -1,5 +1,6 @@
 /** Routes for assignments, and the guard of the files that would give an exam away. */
 import type { FastifyInstance, FastifyRequest } from 'fastify'
+import type { CoursePages } from '../../course/own/index.ts'
 import { HalabError } from '../../lib/errors.ts'
 import type { AssignmentListing, FollowedAssignment } from '../../wire/homework-api.ts'
 import { ASSIGN, ASSIGNMENT_ID, EXTENSION, REASSIGN, WORK } from '../class/homework/input.ts'
@@ -11,15 +12,22 @@ import type { ServerContext } from '../context.ts'
 import { check, EMPTY } from '../input.ts'
 import { ALLOW } from '../people/access.ts'
 import { visitorOf } from '../people/visitors.ts'
+import { readCourse } from '../pool/course.ts'
 import { classOf } from './class.ts'
 
 const idIn = (request: FastifyRequest): number =>
   check(ASSIGNMENT_ID, (request.params as { readonly id?: string }).id, 'assignment')
 
-export function homeworkRoutes(app: FastifyInstance, context: ServerContext, dist: string): void {
+/** Where the site's files come from. */
+interface Site {
+  readonly dist: string
+  readonly pages: CoursePages | undefined
+}
+
+export function homeworkRoutes(app: FastifyInstance, context: ServerContext, site: Site): void {
   learnerRoutes(app, context)
   staffRoutes(app, context)
-  guardSpoilers(app, context, dist)
+  guardSpoilers(app, context, site)
 }
 
 function learnerRoutes(app: FastifyInstance, { classes, homework }: ServerContext): void {
@@ -100,13 +108,14 @@ function staffRoutes(app: FastifyInstance, context: ServerContext): void {
 }
 
 /** Files need no session, so during an exam they are also refused without one: a private window would get them. */
-function guardSpoilers(app: FastifyInstance, context: ServerContext, dist: string): void {
+function guardSpoilers(app: FastifyInstance, context: ServerContext, { dist, pages }: Site): void {
   const { homework, visitors, classSources } = context
-  const spoilerAt = findSpoilers(dist, classSources.course)
+  const spoilerAt = findSpoilers(dist, classSources.course, () => readCourse(dist, pages))
   app.addHook('onRequest', async (request, reply) => {
-    const spoiler = request.routeOptions.url === '/*' ? await spoilerAt(request.url) : undefined
-    const person = spoiler ? (visitors.find(request)?.person ?? null) : null
-    if (!spoiler || !homework.exams.closedTo(person).includes(spoiler.lab)) return undefined
+    const spoilers = request.routeOptions.url === '/*' ? await spoilerAt(request.url) : []
+    const closed = () => homework.exams.closedTo(visitors.find(request)?.person ?? null)
+    const spoiler = spoilers.find(({ lab }) => closed().includes(lab))
+    if (!spoiler) return undefined
     reply.header('cache-control', 'no-store')
     if (spoiler.kind === 'lesson') return reply.redirect('/assignments/?closed')
     throw new HalabError('in-exam', 'This recording is hidden until the end of an exam')

@@ -31,12 +31,14 @@ export async function enterPage(page: PageFacts) {
   entering.abort()
   entering = new AbortController()
   const { signal } = entering
-  // A link that names a block leads into the recording.
-  const watched = location.hash.startsWith('#block-') ? { watched: page.lab } : {}
-  update({ lab: page.lab, error: null, askedBlock: null, ...watched })
+  const watched = labState().watched === page.lab ? page.lab : null
+  update({ lab: page.lab, error: null, askedBlock: null, watched })
   for (let tries = 1; (await lookAround(page)) === 'unreached'; tries += 1) {
     if (await waitOrWake(backOffMs(tries), signal).catch(() => true)) return
   }
+  // A link that names a block leads into the recording, but never away from a running lab.
+  if (!signal.aborted && location.hash.startsWith('#block-') && labState().run === null)
+    update({ watched: page.lab })
 }
 
 async function lookAround(page: PageFacts): Promise<'unreached' | 'done'> {
@@ -45,6 +47,7 @@ async function lookAround(page: PageFacts): Promise<'unreached' | 'done'> {
     const { session, ...known } = await openSession()
     update({ session: session === 'unreached' ? 'absent' : session, ...known })
     if (session !== 'open') return session === 'unreached' ? session : 'done'
+    update({ askedBlock: null })
   }
   const error = await tried(async () => {
     // Show the labs even if the progress cannot be read.

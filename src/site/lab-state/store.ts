@@ -216,6 +216,7 @@ export function update(change: Partial<LabState>) {
 
 /** Calls `listener` immediately and after every change, until `signal` aborts. */
 export function subscribe(listener: Listener, signal: AbortSignal) {
+  if (signal.aborted) return
   listeners.add(listener)
   signal.addEventListener('abort', () => listeners.delete(listener))
   listener(state, state)

@@ -121,7 +121,7 @@ function waysOf({ ways, task }: Investigation, load: Load, signal: AbortSignal):
     (at) => sorted[at] && void play(sorted[at]),
   )
   const intro =
-    'Each was tried in a run of its own, so node and Pod names may differ from those above.'
+    'Each was tried in a run of its own, so names and start times differ from run to run.'
   return section('3. Choose a way out', intro, options, stage)
 }
 

@@ -6,6 +6,7 @@ import { adoptStyles } from '../elements/adopt-styles.ts'
 import { el } from '../elements/dom.ts'
 import { errorBlock } from '../elements/error-block.ts'
 import { pageFacts } from '../lab-state/page.ts'
+import { subscribe, update } from '../lab-state/store.ts'
 import { fetchRecorded, loadRecording } from '../replay/load.ts'
 import { lessonView } from './lesson-view.ts'
 import { recordingBanner } from './live-lab.ts'
@@ -16,9 +17,16 @@ class LabRecording extends HTMLElement {
   #abort: AbortController | undefined
 
   connectedCallback() {
-    this.#abort = new AbortController()
-    this.replaceChildren(recordingBanner(this.#abort.signal))
-    void this.#load(this.#abort.signal)
+    const { signal } = (this.#abort = new AbortController())
+    this.replaceChildren(recordingBanner(signal))
+    void this.#load(signal)
+    // A link to the open lesson replaces its blocks and cards, but keeps this element.
+    const restart = () => {
+      if (!this.isConnected) return
+      this.#abort?.abort()
+      this.connectedCallback()
+    }
+    document.addEventListener('astro:after-swap', restart, { signal })
   }
 
   disconnectedCallback() {
@@ -31,10 +39,19 @@ class LabRecording extends HTMLElement {
   connectedMoveCallback() {}
 
   async #load(signal: AbortSignal) {
-    const view = await viewOf(pageFacts().recording ?? '', signal).catch((error: unknown) =>
-      el('div', { class: 'error-box', role: 'alert' }, errorBlock(errorBody(error))),
-    )
-    if (view && !signal.aborted) this.append(view)
+    try {
+      const view = await viewOf(pageFacts().recording ?? '', signal)
+      if (view && !signal.aborted) this.append(view)
+    } catch (error) {
+      if (signal.aborted) return
+      this.append(el('div', { class: 'error-box', role: 'alert' }, errorBlock(errorBody(error))))
+      // On a small screen the pane is hidden, and Run would seem to do nothing.
+      subscribe(({ askedBlock }) => {
+        if (askedBlock === null) return
+        update({ askedBlock: null })
+        document.dispatchEvent(new Event('halab:show-lab'))
+      }, signal)
+    }
   }
 }
 

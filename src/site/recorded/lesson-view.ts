@@ -5,7 +5,7 @@ import { subscribe, update } from '../lab-state/store.ts'
 import { clusterView } from './cluster-view.ts'
 import type { Cue } from './cues.ts'
 import { Deck } from './deck.ts'
-import { liveLabWords } from './live-lab.ts'
+import { recordingBanner } from './live-lab.ts'
 
 /** Where the page shows either the lesson or the pane. */
 const SMALL = matchMedia('(max-width: 56.249rem)')
@@ -16,6 +16,7 @@ export function lessonView(recording: Recording, signal: AbortSignal): HTMLEleme
   const anchors = deck.cues.map(anchorOf)
   const controls = controlsOf(deck, (at) => show(at, 'scroll'))
   const pane = el('div', { class: 'recording-view' })
+  const label = recordingBanner(signal)
   const beside = el('div', { class: 'recording-beside not-content' })
 
   /** On a small screen, output and map move to the block. The page must not jump when they leave an earlier one. */
@@ -24,13 +25,8 @@ export function lessonView(recording: Recording, signal: AbortSignal): HTMLEleme
     const parts = [deck.terminal.element, controls]
     deck.history = SMALL.matches && anchor ? 'none' : 'all'
     if (SMALL.matches && anchor) {
-      const label = el(
-        'p',
-        { class: 'recording-banner' },
-        el('strong', {}, 'Recording'),
-        ' No points. ',
-        ...liveLabWords(),
-      )
+      // The reader may have pressed a button in the pane, which hides the lesson.
+      document.querySelector<HTMLElement>('.dock-switch [data-view=lesson]')?.click()
       beside.replaceChildren(label, ...parts, map)
       anchor.after(beside)
       scrollBy(0, anchor.getBoundingClientRect().top - top)

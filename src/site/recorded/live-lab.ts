@@ -29,7 +29,7 @@ export function recordingBanner(signal: AbortSignal): HTMLElement {
     'p',
     { class: 'recording-banner' },
     el('strong', {}, 'Recording'),
-    ' A replay of a real lab run. It earns no points. ',
+    ' A real lab run, replayed. It earns no points. ',
     way,
   )
 }
@@ -37,7 +37,7 @@ export function recordingBanner(signal: AbortSignal): HTMLElement {
 export function liveLabWords(state: LabState = labState()): Words {
   const { session, run, starting } = state
   const installation = installationOf(state)
-  if (session === 'absent') return ['This copy of the course has no halab server. ', ...ownLab()]
+  if (session === 'absent') return ownLab()
   if (session !== 'open') return [leave('Log in for a live lab')]
   if (installation?.error) return ['The installation failed. ', leave('See why')]
   if (installation) return [`${installationWords(installation)} `, leave('Show the progress')]

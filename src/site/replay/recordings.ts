@@ -47,7 +47,7 @@ export function recordingNamed(name: string): Recording {
     )
   const [from, to] = [first.from - MARGIN_MS, last.to + MARGIN_MS]
   return {
-    head: { ...head, title: clip.title, from, to, steps: undefined },
+    head: { ...head, title: clip.title, from, to, steps: [] },
     lines: linesUntil(lines, to),
   }
 }

@@ -18,6 +18,8 @@ document.addEventListener('click', ({ target }) => {
   const { runTarget = 'workstation', runCode = '', runEnter } = button.dataset
   const { run, lab } = labState()
   const block = [...document.querySelectorAll('[data-run-target]')].indexOf(button)
+  // The recording plays this block if it turns out that there is no server.
+  if (labState().session === 'unknown') return update({ askedBlock: block })
   if (playsRecording(labState())) {
     // A small screen shows the output at the block. A wide one needs the pane, which may be closed.
     if (document.querySelector('.dock-rail')?.checkVisibility())

@@ -173,7 +173,8 @@ async function onEngine(
 }
 
 function isMeant({ id, module, lab }: Lesson, word: string): boolean {
-  return id === word || module === word || lab === word
+  // The runs of an investigation have ids such as `incidents/slow-motion.looks`.
+  return id === word || id.startsWith(`${word}.`) || module === word || lab === word
 }
 
 function isFine({ problem, blocks }: LessonReport): boolean {

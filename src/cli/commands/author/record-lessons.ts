@@ -39,7 +39,9 @@ export async function writeRecordings(
   }
 }
 
-const IN_EVERY_LAB = ['/', '/root', '/home/learner', '/opt/halab', 'localhost']
+/** A machine may be named like something in a lab. Such a name says nothing about it, and must stay. */
+const IN_EVERY_LAB =
+  '/ /root /home/learner /opt/halab localhost halab lab node api etcd lb web kubernetes'.split(' ')
 
 /** A folder comes before the folders that may contain it. */
 const machineWords = (root: string): Disguises => [

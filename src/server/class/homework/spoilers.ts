@@ -15,24 +15,33 @@ const EXPLAINED = '-explained'
 const RECORDING = '.jsonl'
 
 /**
- * Returns a function that finds the spoiler at a URL. It looks for the file's name anywhere in the decoded path, because
- * many paths lead to the same file.
+ * Returns a function that finds the spoilers at a URL. It looks for the file's name anywhere in the decoded path, because
+ * many paths lead to the same file. One name may contain another, so there can be several. `readAgain` is for
+ * recordings, which an own course can get while the server runs.
  */
 export function findSpoilers(
   dist: string,
-  course: readonly CourseLesson[],
-): (url: string) => Promise<Spoiler | undefined> {
-  let recordings: Promise<ReadonlyMap<string, string>> | undefined
+  known: readonly CourseLesson[],
+  readAgain: () => Promise<readonly CourseLesson[]>,
+): (url: string) => Promise<readonly Spoiler[]> {
+  let short: Promise<ReadonlyMap<string, string>> | undefined
   return async (url) => {
     const path = unescape(unescape(url.split('?')[0] ?? '')).toLowerCase()
-    const recorded = course.find(({ id }) => path.includes(`${basename(recordingPathOf(id))}.`))
-    if (recorded?.lab) return { kind: 'recording', lab: recorded.lab }
-    const lesson = course.find(({ id }) => id.endsWith(EXPLAINED) && path.includes(basename(id)))
-    if (lesson?.lab) return { kind: 'lesson', lab: lesson.lab }
-    if (!path.includes(RECORDING)) return undefined
-    recordings ??= labsOfRecordings(join(dist, 'recordings'))
-    const [, lab] = [...(await recordings)].find(([name]) => path.includes(name)) ?? []
-    return lab === undefined ? undefined : { kind: 'recording', lab }
+    if (!path.includes('recordings'))
+      return known.flatMap(({ id, lab }) =>
+        lab && id.endsWith(EXPLAINED) && path.includes(basename(id)) ? { kind: 'lesson', lab } : [],
+      )
+    short ??= labsOfRecordings(join(dist, 'recordings'))
+    const lessons = (await readAgain()).map(
+      ({ id, lab }) => [`${basename(recordingPathOf(id))}.`, lab] as const,
+    )
+    // An explanation's name is tried too, because `recordings/..` leads to any file.
+    const explanations = known
+      .filter(({ id }) => id.endsWith(EXPLAINED))
+      .map(({ id, lab }) => [basename(id), lab] as const)
+    return [...lessons, ...explanations, ...(await short)].flatMap(([name, lab]) =>
+      lab && path.includes(name) ? { kind: 'recording', lab } : [],
+    )
   }
 }
 
