@@ -23,7 +23,7 @@ const sharp = createRequire(import.meta.resolve('astro'))('sharp') as (
 await ensureSite()
 await using site = await serveFiles(join(checkoutDir, 'dist'), '/')
 await using browser = await chromium.launch(config.use?.launchOptions ?? {})
-const page = await browser.newPage({ viewport: { width: 1280, height: 860 } })
+const page = await browser.newPage({ viewport: { width: 1360, height: 940 } })
 // The page's clock advances by one frame at a time, however slow this machine is.
 await page.clock.install()
 await page.goto(`${site.url}leader-election/failover-measured/#block-1`)

@@ -203,6 +203,7 @@ test('a lesson opens its cluster in the playground, which says why it cannot sta
   await page.getByRole('radiogroup', { name: 'etcd members' }).getByLabel('5').check()
   await shows(page).toHaveURL(`${site}playground/?workers=1&etcd=external&members=5`)
   await shows(page.locator('.play-result')).toContainText('2 of 5 etcd members')
+  await shows(page.getByRole('img', { name: /^Machines/ })).toContainText('etcd-5')
   await shows(page.locator('.play-status')).toContainText('has no halab server')
   await shows(page.getByRole('button', { name: 'Start lab' })).toHaveCount(0)
 })

@@ -6,6 +6,7 @@ import { errorBlock } from '../elements/error-block.ts'
 import { onPage } from '../lab-state/page.ts'
 import { type LabState, labState, subscribe } from '../lab-state/store.ts'
 import { pathWith, readAddress } from './address.ts'
+import { drawingElement } from './drawing-element.ts'
 import { changedChoice } from './fields.ts'
 import { formActions } from './form-actions.ts'
 import { outlook } from './outlook.ts'
@@ -96,6 +97,9 @@ class PlaygroundForm extends HTMLElement {
     setText(this.#part('.play-timers summary span'), timersWords(choice))
     setText(this.#part('.play-addons summary span'), choice.addons.join(', ') || 'none')
     this.#part('#play-outlook').replaceChildren(...outlook(choice))
+    this.#part('.play-cluster').replaceChildren(
+      ...(refused.length === 0 ? [drawingElement(choice)] : []),
+    )
   }
 }
 

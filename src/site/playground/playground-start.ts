@@ -2,11 +2,10 @@
 import { PLAYGROUND } from '../../wire/lab.ts'
 import { refusalsOf } from '../../wire/playground/index.ts'
 import { otherRun } from '../dock/other-run.ts'
-import { button, el, setWords, svg } from '../elements/dom.ts'
+import { button, el, setWords } from '../elements/dom.ts'
 import { errorBlock } from '../elements/error-block.ts'
-import { type Shape, inline } from '../figures/shape.ts'
 import { labState } from '../lab-state/store.ts'
-import { drawingOf } from './drawing.ts'
+import { drawingElement } from './drawing-element.ts'
 import { type Plan, followPlan, startChoice } from './plan.ts'
 import { memoryWords } from './words.ts'
 
@@ -71,15 +70,9 @@ class PlaygroundStart extends HTMLElement {
     this.#cluster.replaceChildren(
       el('h2', {}, isEmpty ? 'Your machines' : 'Your cluster'),
       el('p', {}, about),
-      el('div', { class: 'play-drawing', translate: 'no' }, elementOf(inline(drawingOf(choice)))),
+      drawingElement(choice),
     )
   }
-}
-
-function elementOf(node: Shape | string): Node | string {
-  return typeof node === 'string'
-    ? node
-    : svg(node.tag, node.attributes, ...node.children.map(elementOf))
 }
 
 customElements.define('playground-start', PlaygroundStart)

@@ -42,7 +42,8 @@ export function lessonView(recording: Recording, signal: AbortSignal): HTMLEleme
     const anchor = anchors[at]
     anchor?.closest('details')?.setAttribute('open', '')
     place(anchor)
-    if (how === 'scroll') anchor?.scrollIntoView({ block: SMALL.matches ? 'start' : 'center' })
+    // At the top, the block stays in place when a short recording above it loads and grows.
+    if (how === 'scroll') anchor?.scrollIntoView({ block: 'start' })
     else if (beside.isConnected) deck.terminal.element.scrollIntoView({ block: 'nearest' })
     const { block } = deck.cues[at] ?? {}
     if (block !== undefined) history.replaceState(history.state, '', `#block-${block + 1}`)
