@@ -32,7 +32,8 @@ export default defineConfig({
   vite: {
     define: { HALAB_PLAYGROUND_LINKS: JSON.stringify(playgroundLinks) },
     // Vite would put small fonts into the style sheet, although most pages need none of their characters.
-    build: { assetsInlineLimit: (file) => (file.endsWith('.woff2') ? false : undefined) },
+    // And after an inline script, the router adds one that the content policy refuses.
+    build: { assetsInlineLimit: (file) => (/\.(woff2|js)$/.test(file) ? false : undefined) },
     environments: {
       client: {
         build: { rolldownOptions: { output: { codeSplitting: { groups: chunkGroups } } } },
@@ -52,6 +53,7 @@ export default defineConfig({
         './src/site/styles/tokens.css',
         './src/site/styles/course.css',
         './src/site/styles/lesson.css',
+        './src/site/styles/figure.css',
         './src/site/styles/dock.css',
         './src/site/styles/print.css',
         './src/site/styles/reference.css',

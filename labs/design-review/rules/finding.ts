@@ -79,7 +79,7 @@ export const ON_KEYS = {
 
 export const ON_CERTIFICATES = {
   lesson: 'production/upgrades-and-certificates',
-  section: 'certificates-expire',
+  section: 'certificate-expiry-and-renewal',
 } as const
 
 /** A reason to refuse a design. */

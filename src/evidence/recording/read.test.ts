@@ -10,7 +10,7 @@ import { readRecording } from './read.ts'
 import { parseRecording } from './recording.ts'
 
 const FOLDER = join(checkoutDir, 'src/site/public/recordings')
-const PACKED = readFileSync(join(FOLDER, 'knative-crash.jsonl.gz'))
+const PACKED = readFileSync(join(FOLDER, 'control-plane-replaced.jsonl.gz'))
 const TEXT = gunzipSync(PACKED).toString()
 const read = (bytes: Buffer) => readRecording(new Blob([new Uint8Array(bytes)]), 'run.jsonl')
 

@@ -61,7 +61,7 @@ test('the titles of a reported task come from the server’s labs', async () => 
   const report = { ...nothingReported(new Date()), n: 1, lab: 'tour', run: 'tour-a' }
   await ask('PUT', '/seat/report', { ...report, tasks: [{ ...task, title: 'Mine' }] }, cookie)
   expect((await tile(2))?.current).toMatchObject({
-    title: expect.stringMatching(/^Create the ConfigMap/),
+    title: expect.stringMatching(/^Create a ConfigMap/),
     labTitle: 'A tour of the lab',
     why: 'No.',
   })

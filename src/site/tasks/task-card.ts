@@ -1,5 +1,6 @@
 /** A task with its verdict: what was observed, what is missing, hints, and a form if the task asks for an answer. */
 import type { ErrorBody } from '../../lib/errors.ts'
+import type { VerdictObservation } from '../../wire/evidence.ts'
 import type { TaskSummary } from '../../wire/lab.ts'
 import type { TaskResult } from '../../wire/results.ts'
 import { answerTask, checkTask, takeHint } from '../lab-state/actions.ts'
@@ -97,7 +98,7 @@ export class TaskCard {
     setAttributes(this.element, { 'data-status': status })
     setAttributes(this.#sign, { d: SIGNS[status] })
     setText(this.#pill, recorded && status === 'pass' ? 'passed in the recording' : PILLS[status])
-    setWords(this.#why, recorded?.message ?? verdictWords(result))
+    setWords(this.#why, recorded ? recordedWords(recorded) : verdictWords(result))
     this.#why.hidden = !(recorded ?? result)?.message
     this.#evidence = result?.evidence ?? []
     this.#rests.hidden = this.#evidence.length === 0 || run?.covered !== undefined
@@ -161,6 +162,10 @@ export class TaskCard {
       this.#hints.replaceChildren(...[...words].map((hint) => el('li', {}, ...coded(hint))))
   }
 }
+
+/** The grader's own words would ask for an answer, which a recording cannot take. */
+const recordedWords = ({ code, message }: VerdictObservation): string =>
+  code === 'unanswered' ? 'You can only submit an answer in a live lab.' : message
 
 /** A grader that has failed names its file, which helps only the lab's author. */
 function verdictWords(result: TaskResult | undefined): string {
