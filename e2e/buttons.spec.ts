@@ -259,7 +259,8 @@ for (const width of [1440, 1024, 390])
       // Click these two last, because they remove the lab, and with it the other buttons.
       const own = { name: 'Open in its own window', button: page.locator('[data-own]') }
       const end = { name: 'End lab', button: page.getByRole('button', { name: 'End lab' }).first() }
-      const pressed = new Set([own.name, end.name])
+      // The recording would replace Start lab. `recording.spec.ts` presses its buttons.
+      const pressed = new Set([own.name, end.name, 'Watch the recording'])
       await pressAll({ page, lab }, pressed)
       if (await own.button.isVisible()) await openWindow(own, page)
       await bringIntoSight(end, page)

@@ -11,8 +11,8 @@ const figuresOf = ({ elements }: (typeof course)[number]): string[] =>
   elements
     .filter(({ name }) => name === 'Figure')
     .map(({ attributes }) => String(attributes['name']))
-/** An incident's alert must not give its cause away, and these two are exercises without a new mechanism. */
-const EXERCISES = /^incidents\/(?!.*-explained$)|\/(drills|game-day)$/
+/** An incident's alert must not give its cause away, and these three are exercises without a new mechanism. */
+const EXERCISES = /^incidents\/(?!.*-explained$)|\/(design-review|drills|game-day)$/
 
 test('every figure is in a lesson', async () => {
   const files = await readdir(join(checkoutDir, 'content/figures'))

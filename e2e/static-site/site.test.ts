@@ -10,6 +10,7 @@ import playwright from '../../playwright.config.ts'
 import { readCourse } from '../../src/course/check/course.ts'
 import { checkoutDir } from '../../src/lib/paths.ts'
 import { FAULTS } from '../../src/site/replay/faults.ts'
+import { NEWLINE_MARK } from '../../src/wire/newline-mark.ts'
 import { isKindLab } from '../../src/site/modules.ts'
 import { ROUTES } from '../../src/site/routes.ts'
 import { click, enter, investigateSlowMotion, playLesson, screenOf } from '../support/recording.ts'
@@ -151,7 +152,11 @@ test('every lesson with a lab plays to its last block', async () => {
   for (const { id, module, continues } of lessons) {
     await page.goto(`${site}${id}/`)
     if (module !== 'incidents' || continues) {
-      await playLesson(page, click)
+      await page.locator('.recording-controls').waitFor()
+      expect(
+        await page.locator('main .run-button').evaluateAll(unplayed, NEWLINE_MARK),
+        id,
+      ).toEqual([])
       continue
     }
     await page.locator('.run-button').first().click()
@@ -165,6 +170,17 @@ test('every lesson with a lab plays to its last block', async () => {
     }
   }
 })
+
+/** Runs in the page, because hundreds of real clicks would take minutes. Returns the blocks that the terminal does not show. */
+function unplayed(buttons: HTMLElement[], newline: string): string[] {
+  return buttons.flatMap((button) => {
+    button.click()
+    const commands = button.dataset['runCode']?.replaceAll(newline, '\n') ?? '?'
+    const shown = [...document.querySelectorAll('.recording-command')].at(-1)?.lastChild
+      ?.textContent
+    return shown === commands ? [] : commands
+  })
+}
 
 test('search finds a lesson', async () => {
   await page.goto(site)

@@ -62,7 +62,7 @@ export const SUITES: readonly Job[] = [
   vitest('package', 2),
   vitest('install', 8),
   playwright('browser-pages', 5),
-  vitest('static-site', 3),
+  vitest('static-site', 7),
   { ...vitest('workflows', 1), needsLabs: false },
   vitest('xapi', 3),
   vitest('gradebooks', 4),
