@@ -16,7 +16,8 @@ test('a browser that translates a page does not translate its commands', async (
   expect(await served('{"a":"<code>"}', 'application/json')).toBe('{"a":"<code>"}')
 })
 
-test('the keyboard can reach a table, to scroll it', async () => {
+test('the keyboard can reach a table and a block of code, to scroll them', async () => {
+  expect(await served('<pre data-language="bash">', 'text/html')).toContain('tabindex="0"')
   expect(await served('<table><tr>', 'text/html')).toBe('<table tabindex="0"><tr>')
 })
 

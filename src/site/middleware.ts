@@ -1,6 +1,6 @@
 /**
  * Runs for every page. It marks code, so that a browser that translates the page does not change commands, and lets the
- * keyboard reach tables, which scroll sideways on a narrow screen.
+ * keyboard reach tables and code, which scroll sideways on a narrow screen.
  */
 import type { MiddlewareHandler } from 'astro'
 import { withStackedTables } from './stacked-tables.ts'
@@ -15,6 +15,7 @@ export const onRequest: MiddlewareHandler = async (_context, next) => {
   const marked = withStackedTables(html)
     .replace(SHORT_NAME, '<code data-whole>')
     .replace(/<(code|pre|kbd)(?=[\s>])/g, '<$1 translate="no"')
+    .replace(/<pre translate="no" data-language/g, '<pre tabindex="0" translate="no" data-language')
     .replace(/<table( data-stacked)?>/g, '<table$1 tabindex="0">')
   return new Response(marked, response)
 }
