@@ -28,6 +28,13 @@ for (const path of PAGES) {
         () => document.documentElement.scrollWidth - document.documentElement.clientWidth,
       )
       expect(overflow).toBe(0)
+      // A block that scrolls since the window shrank becomes focusable when the page is next idle.
+      const unfocusable = page.locator('.expressive-code pre:not([tabindex])')
+      await expect
+        .poll(() =>
+          unfocusable.evaluateAll((all) => all.some((pre) => pre.scrollWidth > pre.clientWidth)),
+        )
+        .toBe(false)
       await expectAccessible(page)
     }
   })
