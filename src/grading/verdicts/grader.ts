@@ -3,6 +3,7 @@ import type { Interval } from '../history/interval.ts'
 import { interruptible, isHeldUp } from '../session/interruptible.ts'
 import { CHECK_LIMIT_MS, HOLD_LIMIT_MS } from '../limits.ts'
 import type { GraderContext, Check, LiveQuery } from './check.ts'
+import { withKnownCause } from './known-cause.ts'
 import type { ModeMemory } from '../checks/mode-memory.ts'
 /** The context that a run gives to every check; the other fields belong to a single grading. */
 export type RunContext = Omit<GraderContext, 'signal' | 'sightings' | 'memory'>
@@ -110,7 +111,8 @@ async function gradeTask(
     ])
     const max = context.spec.tasks?.find((task) => task.id === id)?.points ?? Infinity
     const odd = oddity(verdict, max)
-    return odd === null ? verdict : error('bad-verdict', `${file}: the check of ${id} ${odd}.`)
+    if (odd !== null) return error('bad-verdict', `${file}: the check of ${id} ${odd}.`)
+    return withKnownCause(verdict, context.history)
   } catch (cause) {
     const held = isHeldUp(cause)
     if (held || time.signal.aborted) {
