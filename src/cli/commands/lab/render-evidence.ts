@@ -8,7 +8,7 @@ export function renderEvidence(line: Evidence, io: Io): string {
     .map(([name, value]) => `${name}=${fieldText(value)}`)
     .join(' ')
   const head = `${String(n).padStart(5)} ${(ms / 1000).toFixed(3).padStart(9)}s`
-  return `${paint(io.stdout, 'dim', head)} ${paint(io.stdout, 'bold', kind.padEnd(10))} ${text}`
+  return `${head} ${paint(io.stdout, 'bold', kind.padEnd(10))} ${text}`
 }
 
 function fieldText(value: unknown): string {

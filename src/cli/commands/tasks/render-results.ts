@@ -18,7 +18,7 @@ export function renderResults(results: Results, io: Io, hintCommand: string): st
   return [
     ...lines,
     paint(io.stdout, 'bold', score),
-    ...(open ? [paint(io.stdout, 'dim', `Stuck? ${hintCommand} ${open.id}`)] : []),
+    ...(open ? [`Stuck? ${hintCommand} ${open.id}`] : []),
   ].join('\n')
 }
 

@@ -8,7 +8,7 @@ import { wrapped } from '../../output/wrap.ts'
 export async function hint(agent: AgentClient, task: string, io: Io): Promise<number> {
   const found = await agent.post<Hint>(`/v1/tasks/${encodeURIComponent(task)}/hint`)
   if (io.json) printJson(io, found)
-  else print(io, `${paint(io.stdout, 'dim', `Hint ${found.n} of ${found.of}`)}\n${found.hint}`)
+  else print(io, `${paint(io.stdout, 'bold', `Hint ${found.n} of ${found.of}`)}\n${found.hint}`)
   return EXIT.done
 }
 
