@@ -179,19 +179,21 @@ it.each([
   expect(await verdict('drained')).toBe(expected)
 })
 
-it('fails drains that leave web without a Ready Pod', async () => {
-  const { webOn, drain, runs, verdict } = lab()
-  const workers = ['w-1', 'w-2']
-  for (const node of workers) webOn(node)
-  for (const node of workers) {
-    drain(node)
-    webOn(node, { deleting: true })
-  }
-  runs('w-1', 'kubelet')
-  expect(await verdict('drained')).toBe('fail not-done-yet')
-  runs('w-2', 'kubelet')
-  expect(await verdict('drained')).toBe('fail web-down')
-})
+it.each(['by a drain', 'by a drain that is repeated later', 'before the drain'])(
+  'fails if the last Ready web Pod is removed %s',
+  async (how) => {
+    const { webOn, drain, uncordon, kubelet, verdict } = lab()
+    for (const node of ['w-1', 'w-2']) webOn(node)
+    drain('w-1')
+    webOn('w-1', { deleting: true })
+    expect(await verdict('drained')).toBe('fail not-done-yet')
+    if (how !== 'before the drain') drain('w-2')
+    webOn('w-2', { deleting: true })
+    if (how === 'by a drain that is repeated later') uncordon('w-2')
+    NODES.forEach(kubelet)
+    expect(await verdict('drained')).toBe('fail web-down')
+  },
+)
 
 it.each([
   [4000, 'fail not-done-yet'],

@@ -4,7 +4,6 @@ import {
   type GraderContext,
   type History,
   type PodLife,
-  TOLD_TOGETHER_MS,
   type Verdict,
   clip,
   fail,
@@ -69,10 +68,9 @@ export function drainedFirst({ history }: GraderContext): Verdict {
     const message = `${node} was not drained when its kubelet restarted with ${TARGET}. Reset the lab and drain each node first.`
     return fail('not-drained', message, evidenceOf(history, [node]))
   }
-  for (const node of NODES) {
-    const last = lastOfWeb(history, node)
-    if (!last) continue
-    const message = `The drain of ${node} removed ${last.name}, the last Ready web Pod. Reset the lab and drain one node at a time, without bypassing the budget.`
+  const last = lastOfWeb(history)
+  if (last) {
+    const message = `${last.name}, the last Ready web Pod, was removed from ${last.node}. Reset the lab and drain one node at a time, without bypassing the budget.`
     return fail('web-down', message, last.evidence)
   }
   const old = withOldKubelet(history)
@@ -108,20 +106,14 @@ function wasDrained(history: History, node: string, ms: number): boolean {
     })
 }
 
-/** The last Ready web Pod, if the drain before this kubelet's upgrade removed it from `node`. */
-function lastOfWeb(history: History, node: string): PodLife | undefined {
-  const upgradeMs = firstUpgradedMs(history, node, 'kubelet')
-  const cordoned = nodeCordoned(history, node).holding.findLast(({ from }) => from <= upgradeMs)
-  if (upgradeMs === NEVER || !cordoned) return undefined
-  const ready = history.pods(WEB).flatMap(({ readySpans }) => readySpans)
-  return history
-    .pods({ ...WEB, node })
-    .find(
-      ({ deletingMs: ms, readySpans }) =>
-        ms !== null &&
-        ms > cordoned.from - TOLD_TOGETHER_MS &&
-        ms <= upgradeMs &&
-        readySpans.at(-1)?.to === ms &&
-        !ready.some(({ from, to }) => from <= ms && ms < to),
-    )
+/** A web Pod that was removed while it was the only Ready one. */
+function lastOfWeb(history: History): PodLife | undefined {
+  const pods = history.pods(WEB)
+  const ready = pods.flatMap(({ readySpans }) => readySpans)
+  return pods.find(
+    ({ deletingMs: ms, readySpans }) =>
+      ms !== null &&
+      readySpans.at(-1)?.to === ms &&
+      !ready.some(({ from, to }) => from <= ms && ms < to),
+  )
 }

@@ -135,7 +135,7 @@ export const lab = defineLab({
           'Run lab reset. Then run kubectl drain NODE --ignore-daemonsets before you restart a kubelet.',
         ],
         'web-down': [
-          'The web budget keeps one Pod Ready, but kubectl delete and --disable-eviction bypass it.',
+          'The web budget keeps one Pod Ready, but kubectl delete, kubectl scale and --disable-eviction bypass it.',
           'Run lab reset. Then drain, upgrade and uncordon each node before you drain the next.',
         ],
         '*': [KUBELET],
