@@ -28,8 +28,9 @@ function lab({ uid = 'first', prints = () => '' }: Answers = {}) {
       value: { exitCode: 0, stdout: prints(node, argv.join(' ')) },
     }),
   } as unknown as LiveQuery
-  const test = (findings: Note['values']) => {
+  const test = (findings: Note['values'], meanwhile = () => {}) => {
     note(60_000, 'test')
+    meanwhile()
     note(80_000, 'test-end', findings)
   }
   const check = (task: string) => judged(grader, task, { history: log.history, query })
@@ -77,6 +78,17 @@ describe('the test', () => {
     test({ failed })
     log.app(10_000, 81_000, true)
     expect(await check('survives')).toBe(verdict)
+    expect(await check('served')).toBe('fail not-finished')
+  })
+
+  it('finishes neither task if a script has powered cp-1 on again', async () => {
+    const { log, test, check } = lab()
+    log.app(10_000, 59_000, true)
+    test({}, () => {
+      log.fault(60_100, 'power-off', 'cp-1', 'begin', { by: 'schedule' })
+      log.fault(70_000, 'power-off', 'cp-1', 'end')
+    })
+    expect(await check('survives')).toBe('fail disturbed')
     expect(await check('served')).toBe('fail not-finished')
   })
 

@@ -1,4 +1,4 @@
-import { type Check, defineGrader, judgeLastTest, pass } from '../src/grading/index.ts'
+import { type Check, defineGrader, pass } from '../src/grading/index.ts'
 import { dnsIsSpread } from './built-cluster/dns.ts'
 import { observed } from './built-cluster/looks.ts'
 import { certificateHasName } from './one-to-three/certificate.ts'
@@ -7,7 +7,7 @@ import { joined } from './one-to-three/joined.ts'
 import { kubeProxyMoved } from './one-to-three/kube-proxy.ts'
 import { kubeconfigsMoved } from './one-to-three/kubeconfigs.ts'
 import { inOriginalCluster } from './one-to-three/original.ts'
-import { appServed, testResult, untested } from './one-to-three/test-result.ts'
+import { appServed, lastTest } from './one-to-three/test-result.ts'
 
 /** A task that has passed keeps its verdict, so its check need not start processes every second from then on. */
 function untilPassed(check: Check): Check {
@@ -31,11 +31,7 @@ export const grader = defineGrader({
     'control-planes': untilPassed(joined),
     dns: untilPassed(dnsIsSpread),
     'kube-proxy': untilPassed(kubeProxyMoved),
-    survives: judgeLastTest({
-      sources: ['processes'],
-      untested: inOriginalCluster(untested),
-      judge: (context, test) => inOriginalCluster(() => testResult(test))(context),
-    }),
+    survives: lastTest,
     served: untilPassed(appServed),
   },
 })

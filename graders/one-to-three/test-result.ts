@@ -8,12 +8,14 @@ import {
   type Verdict,
   appUp,
   fail,
+  judgeLastTest,
   listed,
   longestGap,
   pass,
   seconds,
   testsOf,
 } from '../../src/grading/index.ts'
+import { inOriginalCluster } from './original.ts'
 
 const WAITED = `${CLIENT_MS / 1000} s`
 
@@ -42,10 +44,15 @@ const FAILURES: Readonly<Record<Step, (nodes: string) => Verdict>> = {
     ),
 }
 
-export const untested = (): Verdict =>
-  fail('not-tested', 'The test has not run yet. Run lab start once all three nodes have joined.')
+export const lastTest = judgeLastTest({
+  sources: ['processes'],
+  untested: inOriginalCluster(() =>
+    fail('not-tested', 'The test has not run yet. Run lab start once all three nodes have joined.'),
+  ),
+  judge: (context, test) => inOriginalCluster(() => testResult(test))(context),
+})
 
-export function testResult({ findings }: TestRecord): Verdict {
+function testResult({ findings }: TestRecord): Verdict {
   const failure = Object.entries(FAILURES).find(([step]) => step === findings['failed'])
   return (
     failure?.[1](String(findings['nodes'])) ??
@@ -55,10 +62,11 @@ export function testResult({ findings }: TestRecord): Verdict {
   )
 }
 
-export function appServed({ history, now }: GraderContext): Verdict {
-  const passed = testsOf(history).find(
-    ({ isOver, findings }) => isOver && !findings['failed'] && !findings['stopped'],
-  )
+export async function appServed(context: GraderContext): Promise<Verdict> {
+  const { history, now } = context
+  const last = testsOf(history).at(-1)
+  // The findings alone do not show a pass: every step also succeeds if a script powers cp-1 on again.
+  const passed = (await lastTest.check(context)).status === 'pass' ? last : undefined
   const window = { from: history.readyMs ?? 0, to: passed?.window.to ?? now() }
   const app = appUp(history, APP.name)
   // Only the outage that was observed counts, so that a pause of the lab does not cost this task.

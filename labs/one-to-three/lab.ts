@@ -21,7 +21,13 @@ export const lab = defineLab({
   engines: ['namespaces'],
   notOn: { kind: NOT_ON_KIND },
   classDebriefing: {
-    onTheWay: ['name-missing', 'cluster-info-stale', 'past-the-balancer', 'proxy-not-restarted'],
+    onTheWay: [
+      'name-missing',
+      'cluster-info-stale',
+      'past-the-balancer',
+      'proxy-not-restarted',
+      'not-finished',
+    ],
   },
   tasks: TASKS,
 })

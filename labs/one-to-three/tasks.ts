@@ -132,6 +132,9 @@ export const TASKS: readonly TaskSpec[] = [
         'The application’s only Pod runs on w-1. Draining, resetting or rebooting that node stops it.',
         'Run lab reset. On w-1, you only need to edit one file and restart the kubelet.',
       ],
+      'not-finished': [
+        'This task passes together with the test, in which cp-1 must stay off. lab check survives shows what is missing.',
+      ],
       '*': ['This task passes together with the test, unless the application was interrupted.'],
     },
   },

@@ -1,7 +1,6 @@
 /** The verdict on a lab's last test. A lab judges only a test that has run to its end without help. */
 import { FAULTS, REPAIRS } from '../../wire/lab/faults.ts'
 import type { Check, GraderContext } from '../verdicts/check.ts'
-import type { TaskCheck } from '../verdicts/grader.ts'
 import type { Fault, History } from '../history/history.ts'
 import { unobservable } from '../checks/unobservable.ts'
 import { type Verdict, fail } from '../verdicts/verdict.ts'
@@ -30,7 +29,10 @@ const STOPS: Readonly<Record<Stop, (why: string) => string>> = {
 }
 
 /** Creates the check of a task that `lab start` puts to the test. Its points stay when a later test fails. */
-export function judgeLastTest({ sources, untested, concerns, judge }: TestJudge): TaskCheck {
+export function judgeLastTest({ sources, untested, concerns, judge }: TestJudge): {
+  readonly mode: 'latest'
+  readonly check: Check
+} {
   async function check(context: GraderContext): Promise<Verdict> {
     const test = testsOf(context.history).findLast((each) => concerns?.(each) ?? true)
     // This needs no observation, and must not change with the stages of the test: a script could wait for them.
