@@ -221,7 +221,14 @@ it('wants one etcd cluster on the three hosts', async () => {
 })
 
 describe('the test', () => {
-  const USUAL = { failsMs: 2000, isDropped: true, back: true, byHand: false, isBlind: false }
+  const USUAL = {
+    failsMs: 2000,
+    isDropped: true,
+    back: true,
+    byHand: false,
+    isRebooted: false,
+    isBlind: false,
+  }
 
   /** Plays a test whose rounds last 30 s, of which the machine is off for 20 s. */
   function play(
@@ -233,7 +240,7 @@ describe('the test', () => {
     log.probe(at - 2000, at, true)
     note(at, 'drill')
     rounds.forEach((round, i) => {
-      const { failsMs, isDropped, back, byHand, isBlind } = { ...USUAL, ...round }
+      const { failsMs, isDropped, back, byHand, isRebooted, isBlind } = { ...USUAL, ...round }
       const [node, offMs] = [NODES[i] ?? '', at + 30_000 * i]
       const onMs = offMs + 20_000
       log.fault(offMs, 'power-off', node, 'begin', { by: 'schedule' })
@@ -242,6 +249,10 @@ describe('the test', () => {
       if (isBlind) log.gap('recorder', offMs, offMs + failsMs)
       else log.probe(offMs, offMs + failsMs, false)
       log.fault(onMs, 'power-off', node, 'end', { by: 'schedule' })
+      if (isRebooted) {
+        log.fault(onMs + 1000, 'power-off', node, 'begin')
+        log.fault(onMs + 2000, 'power-off', node, 'end')
+      }
       log.balancer(onMs + 5000, node, true)
       log.probe(offMs + failsMs, offMs + 30_000, true)
       note(offMs + 30_000, 'round', { node, offMs, onMs, back })
@@ -256,6 +267,7 @@ describe('the test', () => {
     [[{ isDropped: false, back: false }], 'fail kept-in-rotation'],
     [[{}, { back: false }], 'fail not-back'],
     [[{ byHand: true }], 'fail disturbed'],
+    [[{}, {}, { isRebooted: true }], 'fail disturbed'],
     [[{ failsMs: 12_000, isBlind: true }, {}, {}], 'error not-observed'],
   ])('with the rounds %j: %s', async (rounds, verdict) => {
     expect(await play(rounds)).toBe(verdict)

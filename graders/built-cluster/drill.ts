@@ -24,6 +24,8 @@ interface Round {
   readonly node: string
   /** While the machine was off. */
   readonly off: Interval
+  /** When the machine had recovered, or the test stopped waiting for it. */
+  readonly endMs: number
   readonly isBack: boolean
 }
 
@@ -37,9 +39,10 @@ export function survivedDrill({ history }: GraderContext): Verdict {
       'The test has not run yet. Run lab start once the cluster is complete.',
     )
   const notes = history.notes('round').filter(({ ms }) => ms > start.ms)
-  const rounds = notes.map(({ values }): Round => ({
+  const rounds = notes.map(({ ms, values }): Round => ({
     node: String(values['node']),
     off: { from: Number(values['offMs']), to: Number(values['onMs']) },
+    endMs: ms,
     isBack: values['back'] === true,
   }))
   const lost = rounds
@@ -56,11 +59,11 @@ export function survivedDrill({ history }: GraderContext): Verdict {
   )
 }
 
-function judgeRound(history: History, { node, off, isBack }: Round): Verdict {
+function judgeRound(history: History, { node, off, endMs, isBack }: Round): Verdict {
   const machines = listed(machinesOf(history, node))
   const byHand = history
     .faults()
-    .find(({ ms, by, seen }) => by !== 'schedule' && !seen && ms >= off.from && ms <= off.to)
+    .find(({ ms, by, seen }) => by !== 'schedule' && !seen && ms >= off.from && ms <= endMs)
   if (byHand)
     return fail(
       'disturbed',
