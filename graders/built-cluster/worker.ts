@@ -7,9 +7,10 @@ import {
   pass,
   unanswered,
 } from '../../src/grading/index.ts'
-import { inCluster, readinessOf } from './looks.ts'
+import { inCluster, isRunning, readinessOf } from './looks.ts'
 
 const WORKER = 'w-1'
+const CONTROL_PLANE_COMPONENTS = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler']
 const CONNECTIONS = ['ss', '-Htnp', 'state', 'established', 'dport = :6443']
 
 export function workerJoined(context: GraderContext): Verdict | Promise<Verdict> {
@@ -18,6 +19,12 @@ export function workerJoined(context: GraderContext): Verdict | Promise<Verdict>
     const ready = readinessOf(history, WORKER)
     if (ready === undefined)
       return fail('not-joined', 'The cluster has no Node named w-1. Join it with kubeadm join.')
+    const component = CONTROL_PLANE_COMPONENTS.find((each) => isRunning(history, WORKER, each))
+    if (component)
+      return fail(
+        'joined-as-control-plane',
+        `w-1 runs ${component}, so it has joined as a control plane node. Reset it and rejoin without --control-plane.`,
+      )
     if (ready !== 'True')
       return fail('not-ready', 'w-1 has joined but is not Ready. Check its kubelet.')
     return (

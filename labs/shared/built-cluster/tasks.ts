@@ -120,6 +120,10 @@ export const JOIN_TASKS: readonly TaskSpec[] = [
     points: 1,
     kind: 'do',
     hints: {
+      'joined-as-control-plane': [
+        'With --control-plane, a node gets the CA keys and runs its own API server. A worker must have neither.',
+        'Run kubeadm reset -f on w-1 and remove it with kubectl delete node. Then rejoin it without --control-plane and --certificate-key.',
+      ],
       'not-ready': ['journalctl -u kubelet on w-1 shows what its kubelet is waiting for.'],
       'past-the-balancer': [
         'The server line in /etc/kubernetes/kubelet.conf on w-1 shows which address the kubelet uses.',
