@@ -50,31 +50,39 @@ it('does not treat a Pod that is pending after a completed update as a blocked u
   expect(await says(121_000)).toBe('pass ok')
 })
 
-it('rejects three replicas on two nodes, although a rule spreads them', async () => {
-  const deployments = COMPONENTS.map((component) => {
-    const labels = labelsOf(component)
-    const even = { maxSkew: 1, whenUnsatisfiable: 'DoNotSchedule' }
-    const rule = {
-      ...even,
-      topologyKey: 'kubernetes.io/hostname',
-      labelSelector: { matchLabels: labels },
-    }
-    const template = { metadata: { labels }, spec: { topologySpreadConstraints: [rule] } }
-    return {
-      metadata: { name: `linkerd-${component}`, generation: 1 },
-      spec: { replicas: 3, template },
-      status: { observedGeneration: 1, replicas: 3, updatedReplicas: 3, availableReplicas: 3 },
-    }
-  })
-  const pods = ['w-1', 'w-1', 'w-2'].map((nodeName) => ({
-    metadata: { labels: labelsOf('identity') },
-    spec: { nodeName },
-    status: { conditions: [{ type: 'Ready', status: 'True' }] },
-  }))
-  const get = async (path: string) => ({
-    ok: true,
-    value: { items: path.endsWith('/pods') ? pods : deployments },
-  })
-  const context = { history: createEvidenceLog().history, query: { get } as unknown as LiveQuery }
-  expect(await judged(grader, 'cured', context)).toBe('fail same-node')
-})
+it.each([
+  ['same-node', ['w-1', 'w-1', 'w-2'], 1],
+  ['all-at-once', ['cp-1', 'w-1', 'w-2'], 2],
+])(
+  'gives %s for three spread replicas on %j with maxUnavailable %d',
+  async (code, nodes, maxUnavailable) => {
+    const deployments = COMPONENTS.map((component) => {
+      const labels = labelsOf(component)
+      const even = { maxSkew: 1, whenUnsatisfiable: 'DoNotSchedule' }
+      const rule = {
+        ...even,
+        topologyKey: 'kubernetes.io/hostname',
+        labelSelector: { matchLabels: labels },
+      }
+      const template = { metadata: { labels }, spec: { topologySpreadConstraints: [rule] } }
+      return {
+        metadata: { name: `linkerd-${component}`, generation: 1 },
+        spec: { replicas: 3, strategy: { rollingUpdate: { maxUnavailable } }, template },
+        status: { observedGeneration: 1, replicas: 3, updatedReplicas: 3, availableReplicas: 3 },
+      }
+    })
+    const pods = COMPONENTS.flatMap((component) =>
+      nodes.map((nodeName) => ({
+        metadata: { labels: labelsOf(component) },
+        spec: { nodeName },
+        status: { conditions: [{ type: 'Ready', status: 'True' }] },
+      })),
+    )
+    const get = async (path: string) => ({
+      ok: true,
+      value: { items: path.endsWith('/pods') ? pods : deployments },
+    })
+    const context = { history: createEvidenceLog().history, query: { get } as unknown as LiveQuery }
+    expect(await judged(grader, 'cured', context)).toBe(`fail ${code}`)
+  },
+)

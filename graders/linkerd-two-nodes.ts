@@ -181,17 +181,17 @@ async function cured(context: GraderContext): Promise<Verdict> {
   )
 }
 
-/** A `fail` if the next update would be blocked, or would remove all Pods of a component. */
+/** A `fail` if the next update would be blocked, or would remove several Pods of a component at once. */
 function whyNotUpdatable(
   { history, topology }: GraderContext,
   { deployments }: ControlPlane,
 ): Verdict | null {
   for (const [component, deployment] of deployments) {
     const missing = mayBeMissing(deployment)
-    if (missing >= (deployment.spec.replicas ?? 1))
+    if (missing > 1)
       return fail(
         'all-at-once',
-        `The strategy of linkerd-${component} lets a rollout remove all its Pods at once. Let it remove one at a time.`,
+        `The strategy of linkerd-${component} lets a rollout remove ${counted(missing, 'Pod')} at once. Let it remove one at a time.`,
       )
     if (missing === 0 && !hasRoomToSurge(deployment, topology.workers))
       return fail(
