@@ -56,13 +56,24 @@ function proved({ history }: GraderContext, last: TestRecord): Verdict {
   return pass(earlier + stoppedIn(proof), proof.evidence)
 }
 
-function repaired({ seed }: GraderContext, test: TestRecord): Verdict {
+function repaired({ history, seed }: GraderContext, test: TestRecord): Verdict {
   if (needsIn(test, 'failed').length > 0)
     return fail('still-fails', `${stoppedIn(test)} Repair the cause.`)
-  if (!needsIn(test, 'served').includes(STOPS[drawFlaws(seed).fatal]))
+  const need = STOPS[drawFlaws(seed).fatal]
+  if (!needsIn(test, 'served').includes(need))
     return fail(
       'wrong-node',
       `The cluster survived the loss of ${nodeOf(test)}, but that node runs no part of what the flaw put at risk. Name a node that does.`,
+    )
+  const list = history.members().findLast(({ from }) => from <= test.window.to)
+  if (
+    need === 'writes' &&
+    list?.members.every(({ name, learner }) => learner || name !== nodeOf(test))
+  )
+    return fail(
+      'wrong-node',
+      `The cluster survived the loss of ${nodeOf(test)}, but that node is no longer a voting etcd member. Name a node that is.`,
+      list.evidence,
     )
   return pass(`${nodeOf(test)} lost power, and ${listed(Object.values(NEEDS))} kept working.`)
 }

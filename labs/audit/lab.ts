@@ -63,7 +63,7 @@ export const lab = defineLab({
         'still-fails': REPAIR,
         'not-tested': REPAIR,
         'wrong-node': [
-          'The test proves something only if it takes away a replica or a member. See where they are now: kubectl get pods -A -o wide',
+          'The test proves something only if it takes away a replica or a member. See where they are now with kubectl get pods -A -o wide and ssh cp-1 etcdctl member list',
         ],
         '*': REPAIR,
       },
