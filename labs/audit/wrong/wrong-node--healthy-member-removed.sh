@@ -1,5 +1,5 @@
 # task: repair
-# shellcheck disable=SC2154 # common.sh sets the variables.
+# shellcheck disable=SC2154,SC2029 # common.sh sets the variables, and the workstation expands the ID.
 # Removes the etcd member of the node that it tests, and keeps the one that never started. With another flaw, it tests
 # a worker on which nothing depends.
 if [ -n "$bunched" ]; then
