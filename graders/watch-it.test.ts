@@ -5,8 +5,11 @@ import type { LiveQuery } from '../src/grading/index.ts'
 import { judged } from '../src/grading/verdicts/judged.fixture.ts'
 import { grader } from './watch-it.ts'
 
-/** The leading scheduler is killed at 30 s, and another one takes over at 46 s. `stdout` is what the grader's command prints. */
-function verdictOn(task: string, stdout: string, exitCode = 0): Promise<string> {
+/**
+ * The leading scheduler is killed at 30 s, and another one takes over at 46 s. `stdout` is what the grader's command
+ * prints. Prometheus last loaded its rules at `loadedMs`.
+ */
+function verdictOn(task: string, stdout: string, exitCode = 0, loadedMs = 9000): Promise<string> {
   const log = createEvidenceLog()
   log.start(1000, 'cp-1/kube-scheduler', 10)
   log.start(1000, 'cp-2/kube-scheduler', 20)
@@ -14,7 +17,11 @@ function verdictOn(task: string, stdout: string, exitCode = 0): Promise<string> 
   log.ready(8000)
   log.exit(30_000, 'cp-1/kube-scheduler', 10, { signal: 'SIGKILL' })
   log.lease(46_000, 'kube-scheduler', 'cp-2_b')
-  const exec = async () => ({ ok: true, value: { exitCode, stdout } })
+  const status = JSON.stringify({ data: { lastConfigTime: stamp(loadedMs) } })
+  const exec = async (_node: string, argv: readonly string[]) => ({
+    ok: true,
+    value: { exitCode, stdout: argv.at(-1)?.endsWith('/runtimeinfo') ? status : stdout },
+  })
   const query = { exec } as unknown as LiveQuery
   return judged(grader, task, { history: log.history, query, now: () => 60_000 })
 }
@@ -54,10 +61,19 @@ describe('the live alert', () => {
     ['pass ok', 'inactive', [10, 12, 48]],
     ['fail still-firing', 'firing', [42, 44, 46]],
     ['fail fired-before', 'firing', [26, 28, 30, 32]],
+    ['fail resolved-early', 'inactive', [32, 34]],
     ['fail not-fired-yet', 'inactive', []],
     ['fail not-fired-yet', 'inactive', [12, 56]],
   ])('is "%s" if it is %s now and fired at %j', async (verdict, state, times) => {
     expect(await verdictOn('see-it-fire', answers('NoSchedulerLeads', state, times))).toBe(verdict)
+  })
+
+  it.each([
+    ['pass ok', 32_000],
+    ['fail loaded-afterwards', 50_000],
+  ])('is "%s" if it fired at 42 s, and the rules were loaded at %d ms', async (verdict, ms) => {
+    const stdout = answers('NoSchedulerLeads', 'inactive', [42, 44, 46])
+    expect(await verdictOn('see-it-fire', stdout, 0, ms)).toBe(verdict)
   })
 
   it('does not count another alert', async () => {

@@ -18,6 +18,7 @@ const ASK = [
   ...['curl', '-qsf', '-w', '\\n', `${PROMETHEUS_URL}/api/v1/rules`],
   `${PROMETHEUS_URL}/api/v1/query?query=${encodeURIComponent(`${FIRING}[10m]`)}`,
 ]
+const ASK_STATUS = ['curl', '-qsf', `${PROMETHEUS_URL}/api/v1/status/runtimeinfo`]
 /** curl's exit status if it cannot connect. */
 const REFUSED = 7
 /** How long Prometheus may take to notice a change, in ms: one scrape, one evaluation, and some reserve. */
@@ -34,6 +35,12 @@ interface Samples {
   /** Each value begins with its time, in seconds since 1970. */
   readonly data: { readonly result: readonly { readonly values: readonly [number, string][] }[] }
 }
+interface Status {
+  /** When Prometheus last loaded its rules, rounded down to a whole second. */
+  readonly data: { readonly lastConfigTime: string }
+}
+
+const silent = (): Verdict => error('prometheus-silent', 'Prometheus on lb-1 did not respond.')
 
 export async function firedLive(context: GraderContext): Promise<Verdict> {
   const { history, query, signal } = context
@@ -45,8 +52,7 @@ export async function firedLive(context: GraderContext): Promise<Verdict> {
       'Prometheus on lb-1 is not accepting connections. Start it again.',
     )
   const [rules, samples] = asked.value.stdout.split('\n').filter(Boolean)
-  if (asked.value.exitCode !== 0 || rules === undefined || samples === undefined)
-    return error('prometheus-silent', 'Prometheus on lb-1 did not respond.')
+  if (asked.value.exitCode !== 0 || rules === undefined || samples === undefined) return silent()
   const rule = (JSON.parse(rules) as Rules).data.groups
     .flatMap((group) => group.rules)
     .find(({ name }) => name === ALERT)
@@ -59,13 +65,18 @@ export async function firedLive(context: GraderContext): Promise<Verdict> {
     .flatMap(({ values }) => values)
     .map(([time]) => history.msOf(new Date(time * 1000).toISOString()))
     .sort((a, b) => a - b)
-  const verdict = compare(context, rule, firingMs)
+  const verdict = await compare(context, rule, firingMs)
   return verdict.status === 'pass'
     ? verdict
     : (unobservable(context, ['leases', 'processes']) ?? verdict)
 }
 
-function compare({ history }: GraderContext, rule: Rule, firingMs: readonly number[]): Verdict {
+async function compare(
+  context: GraderContext,
+  rule: Rule,
+  firingMs: readonly number[],
+): Promise<Verdict> {
+  const { history, query, signal } = context
   const firstIn = (from: number, to: number) => firingMs.find((ms) => from <= ms && ms <= to)
   const fired = leaderlessPeriods(history, 'kube-scheduler').flatMap((gap) => {
     const ms = firstIn(gap.from, gap.to + NOTICED_WITHIN_MS)
@@ -89,6 +100,22 @@ function compare({ history }: GraderContext, rule: Rule, firingMs: readonly numb
     return fail(
       'still-firing',
       'Your alert has fired. Wait for another scheduler to take over and the alert to resolve.',
+      gap.evidence,
+    )
+  if (firstIn(gap.to - NOTICED_WITHIN_MS, gap.to + NOTICED_WITHIN_MS) === undefined)
+    return fail(
+      'resolved-early',
+      'Your alert fired, but resolved while there was still no leader. It must keep firing until the takeover. Correct the rule, load it again, and trigger another failover.',
+      gap.evidence,
+    )
+  const status = await query.exec('workstation', ASK_STATUS, signal)
+  if (!status.ok) return unanswered(status)
+  if (status.value.exitCode !== 0) return silent()
+  // Replacing a rule ends its alert, too, even if the rule would have fired forever.
+  if (history.msOf((JSON.parse(status.value.stdout) as Status).data.lastConfigTime) > ms)
+    return fail(
+      'loaded-afterwards',
+      'Prometheus loaded its rules again after your alert had fired, so the current rule is untested. Kill the active scheduler again.',
       gap.evidence,
     )
   return pass(

@@ -140,6 +140,14 @@ export const lab = defineLab({
           'The alert should resolve a few seconds after another scheduler takes over.',
           'kubectl -n kube-system get lease kube-scheduler shows whether that has happened.',
         ],
+        'resolved-early': [
+          'Does your rule detect the crash, or the missing leader? The killed scheduler is back long before the Lease expires.',
+          GOOD_RULE,
+        ],
+        'loaded-afterwards': [
+          'The same rule must fire and resolve. Do not reload or restart Prometheus during the failover.',
+          KILL_LEADER,
+        ],
         'prometheus-down': [
           'ssh lb-1 journalctl -u prometheus shows why it stopped. It will not start with an invalid rule file.',
           'ssh lb-1 systemctl restart prometheus',
