@@ -55,15 +55,18 @@ function restarted(log = crashed()): EvidenceLog {
   return log
 }
 
-/** Grades tasks at `END_MS`, with one memory. `healthz` is what the scheduler's health check prints. */
-function grading(log: EvidenceLog, healthz = '[+]leaderElection ok') {
+/**
+ * Grades tasks at `END_MS`, with one memory. `healthz` is what the scheduler's health check prints, and `exitCode` is
+ * the result of the search for the setting in its command line.
+ */
+function grading(log: EvidenceLog, healthz = '[+]leaderElection ok', exitCode = 0) {
   const context = {
     history: log.history,
     seed: SEED,
     spec: {},
     now: () => END_MS,
     sightings: new Map(),
-    query: { exec: () => Promise.resolve({ ok: true, value: { stdout: healthz } }) },
+    query: { exec: () => Promise.resolve({ ok: true, value: { stdout: healthz, exitCode } }) },
   } as unknown as GraderContext
   return async (task: string, ...answers: string[]): Promise<Verdict> => {
     for (const value of answers) log.write(END_MS, { kind: 'answer', task, value })
@@ -131,6 +134,16 @@ describe('the repair', () => {
   it('is not done by switching leader election off', async () => {
     const verdict = await grading(restarted(), '[+]ping ok')('repair-1')
     expect(verdict).toMatchObject({ code: 'acts-without-lease' })
+  })
+
+  it('is not done by deleting the misspelt setting, and does not name that setting', async () => {
+    const { code, message } = await grading(restarted(), undefined, 1)('repair-1')
+    expect(code).toBe('setting-dropped')
+    expect(message).not.toMatch(/bind-add?ress/)
+  })
+
+  it('is not judged if the settings cannot be read', async () => {
+    expect(await grading(restarted(), undefined, 2)('repair-1')).toMatchObject({ status: 'error' })
   })
 
   it('names what the learner has broken in the meantime', async () => {

@@ -4,12 +4,15 @@ import { clusterWorks, notWorking } from '../../labs/drills/health.ts'
 import { STABLE_MS } from '../../labs/drills/limits.ts'
 import {
   type GraderContext,
+  type Run,
   type Verdict,
+  error,
   fail,
   holdsFor,
   listed,
   pass,
   seconds,
+  unanswered,
   unobservable,
 } from '../../src/grading/index.ts'
 import { takesPart } from '../broken-election/takes-part.ts'
@@ -50,8 +53,36 @@ export async function repaired(context: GraderContext, drill: Drill): Promise<Ve
     const candidate = await takesPart(context, run)
     if (candidate.status !== 'pass') return candidate
   }
+  const dropped = await settingDropped(context, drill, run)
+  if (dropped) return dropped
   context.sightings.set(sightingOf(drill), { from: stable.value.from, to: context.now() })
   return passed(drill, stable.value.from)
+}
+
+/**
+ * Deleting a misspelt line lets the component start, too. But an API server without `--allow-privileged` refuses
+ * privileged Pods, and no health check shows that. The verdict does not name the setting, which is the diagnosis.
+ */
+async function settingDropped(
+  { query, signal }: GraderContext,
+  { part, cause }: Drill,
+  { node, pid }: Run,
+): Promise<Verdict | null> {
+  if (!cause.misspelt) return null
+  const settings = part === 'balancer' ? cause.file : `/proc/${pid}/cmdline`
+  const found = await query.exec(
+    node,
+    ['grep', '-qa', `^[^#]*${cause.misspelt.right}`, settings],
+    signal,
+  )
+  if (!found.ok) return unanswered(found)
+  if (found.value.exitCode === 0) return null
+  return found.value.exitCode === 1
+    ? fail(
+        'setting-dropped',
+        'The failed component is running again, but without the setting that was misspelt. Put the setting back, with the correct spelling.',
+      )
+    : error('not-observed', 'The settings of the failed component could not be read.')
 }
 
 function notHealthy(context: GraderContext): Verdict {

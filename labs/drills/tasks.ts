@@ -60,6 +60,10 @@ export function tasksOfDrill(number: number): TaskSpec[] {
           'The component is running again, but without leader election. Two instances could now be active at once.',
           `Set --leader-elect=true in its manifest, or restore the manifest: tar -xPf ${BACKUP} FILE`,
         ],
+        'setting-dropped': [
+          'Without the setting, the component uses its default, so it may behave differently from its peers. Copy the line from a healthy node.',
+          RESTORE,
+        ],
         'not-healthy-yet': [
           'The verdict lists what is still missing. A new leader or a restarted Pod can take 20 s.',
           'Revert any changes you made while troubleshooting: power nodes on, start units, uncordon workers.',
