@@ -34,14 +34,22 @@ it('does not believe a line of the log that no Pod confirms', async () => {
   expect(await judged(grader, 'held-lost', one.context)).toBe('fail none-lost')
 })
 
-it('passes a start from zero only when the Pod has been stopped again', async () => {
+it('passes a start from zero only when no Pod has replaced the one that stopped', async () => {
   const one = lab()
   one.ready(1000)
   one.report(2500, { ready: false })
   one.report(13_900, {})
   one.request(2000, 14_000, 200, 'report-a')
   expect(await judged(grader, 'from-zero', one.context)).toBe('fail still-running')
-  one.report(26_000, { deleting: true })
+  const second = (ms: number, more: object) =>
+    one.pod(ms, 'report-b', 'report-00001-deployment', more)
+  one.report(15_000, { deleting: true })
+  expect(await judged(grader, 'from-zero', one.context)).toBe('fail still-running')
+  second(15_300, { ready: false })
+  second(26_000, {})
+  expect(await judged(grader, 'from-zero', one.context)).toBe('fail replaced')
+  second(30_000, { deleting: true })
+  second(34_000, { deleting: true, ready: false })
   expect(await judged(grader, 'from-zero', one.context)).toBe('pass ok')
 })
 

@@ -9,9 +9,9 @@ import {
   requireObserved,
 } from '../src/grading/index.ts'
 import { drained } from './knative-requests/drained.ts'
-import { startedFor, wasHeld } from './knative-requests/held.ts'
+import { fromZero } from './knative-requests/from-zero.ts'
+import { activatorExits, wasHeld } from './knative-requests/held.ts'
 
-const ACTIVATOR_PROCESS = /^pod\/knative-serving\/activator-[^/]+\/activator$/
 /** The recorder may see the exit of a process this much later than the gateway sees the broken connection, in ms. */
 const EXIT_SEEN_MS = 3000
 /** On a busy machine, the Pod that a request has caused may be seen this long after the request has failed, in ms. */
@@ -26,40 +26,8 @@ export const grader = defineGrader({
   },
 })
 
-function fromZero({ history }: GraderContext): Verdict {
-  const requests = recordedRequests(history)
-  const served = requests.flatMap((request) => {
-    const pod = startedFor(history, request)
-    return pod ? [{ request, pod }] : []
-  })
-  const done = served.find(({ pod }) => pod.deletingMs !== null)
-  if (done)
-    return pass(
-      `The request was held while ${done.pod.name} started, and got ${outcomeOf(done.request)}. The Pod was then scaled down.`,
-      [...done.request.evidence, ...done.pod.evidence],
-    )
-  const [running] = served
-  if (running)
-    return fail(
-      'still-running',
-      `${running.pod.name} responded and is still running. Wait for Knative to stop it, and send no more requests.`,
-      running.pod.evidence,
-    )
-  const last = requests.at(-1)
-  if (!last) return fail('no-request', 'No request for report has completed yet. Send one.')
-  return fail(
-    'not-from-zero',
-    `Your last request got ${outcomeOf(last)}, but not from a Pod that started for it. Wait until report has no Pod, then send a request and wait for the response.`,
-    last.evidence,
-  )
-}
-
 function heldLost({ history }: GraderContext): Verdict {
-  const exits = history
-    .processes()
-    .flatMap(({ component, exitMs: ms, evidence }) =>
-      ACTIVATOR_PROCESS.test(component) && ms !== null ? [{ ms, evidence }] : [],
-    )
+  const exits = activatorExits(history)
   const deletions = history.pods(ACTIVATORS).flatMap(({ deletingMs }) => deletingMs ?? [])
   const held = recordedRequests(history).filter((request) => wasHeld(history, request))
   for (const request of held.filter(({ status }) => status >= 500)) {

@@ -4,6 +4,16 @@ import type { Request } from '../../labs/shared/knative-shop/requests.ts'
 import { REPORT_PODS } from '../../labs/shared/knative-shop/scene.ts'
 import type { History, PodLife } from '../../src/grading/index.ts'
 
+const ACTIVATOR_PROCESS = /^pod\/knative-serving\/activator-[^/]+\/activator$/
+
+export function activatorExits(history: History): { ms: number; evidence: readonly number[] }[] {
+  return history
+    .processes()
+    .flatMap(({ component, exitMs: ms, evidence }) =>
+      ACTIVATOR_PROCESS.test(component) && ms !== null ? [{ ms, evidence }] : [],
+    )
+}
+
 export const isReadyAt = ({ readySpans }: PodLife, ms: number): boolean =>
   readySpans.some(({ from, to }) => from <= ms && ms < to)
 

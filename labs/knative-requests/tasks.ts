@@ -19,6 +19,10 @@ export const tasks: readonly TaskSpec[] = [
         'Stop sending requests to report, and watch: kubectl get pods -w',
         'If you have changed Knative’s settings, lab reset restores them.',
       ],
+      replaced: [
+        'Deleting a Pod does not scale report down. Its ReplicaSet starts another one.',
+        'Knative scales to zero about 12 s after the last request. Send none, and watch: kubectl get pods -w',
+      ],
       'not-from-zero': [
         'The request ended before a new Pod could serve it, or a Pod was already running.',
         'A report Pod takes more than 10 s to start, so the client must wait that long.',
