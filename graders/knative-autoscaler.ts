@@ -20,12 +20,13 @@ import {
   union,
 } from '../src/grading/index.ts'
 import { lossesOf, standby } from './knative-autoscaler/standby.ts'
+import { activatorExits } from './knative-requests/held.ts'
 
 export const grader = defineGrader({
   lab: 'knative-autoscaler',
   tasks: {
-    'report-refused': requireObserved(['pods'], reportRefused),
-    'shop-meanwhile': requireObserved(['pods'], shopMeanwhile),
+    'report-refused': requireObserved(['pods', 'processes'], reportRefused),
+    'shop-meanwhile': requireObserved(['pods', 'processes'], shopMeanwhile),
     standby: requireObserved(['pods', 'leases'], standby),
   },
 })
@@ -42,7 +43,10 @@ function withoutAutoscaler(history: History): Interval[] {
   return complement(working, sinceReady(history))
 }
 
-/** When the activators had become unready for lack of an autoscaler, and were not being stopped. */
+/** When an activator's process has exited, its Pod is reported as unready at most this much earlier or later, in ms. */
+const UNREADY_SEEN_MS = 5000
+
+/** When the activators had become unready for lack of an autoscaler, and not because they were deleted or killed. */
 function outages(history: History): Interval[] {
   const existing = history
     .pods(ACTIVATORS)
@@ -53,9 +57,10 @@ function outages(history: History): Interval[] {
     )
   const unready = complement(podsReady(history, ACTIVATORS, 1).holding, sinceReady(history))
   const causes = withoutAutoscaler(history)
-  return intersection([unready, union(existing)]).filter(
-    (outage) => lengthOf(outage) > 0 && causes.some((cause) => overlaps(cause, outage)),
-  )
+  const exits = activatorExits(history)
+  return intersection([unready, union(existing)])
+    .filter((outage) => lengthOf(outage) > 0 && causes.some((cause) => overlaps(cause, outage)))
+    .filter(({ from }) => !exits.some(({ ms }) => Math.abs(from - ms) < UNREADY_SEEN_MS))
 }
 
 function reportRefused({ history }: GraderContext): Verdict {
@@ -80,7 +85,7 @@ function reportRefused({ history }: GraderContext): Verdict {
     )
   return fail(
     'activator-unharmed',
-    'No running activator has become unready while the autoscaler was gone. Leave the activator alone, and keep the autoscaler down for longer.',
+    'No activator has become unready by itself while the autoscaler was gone. Start with a Ready activator, leave it alone, and keep the autoscaler down for a minute.',
   )
 }
 

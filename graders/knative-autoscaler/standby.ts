@@ -66,8 +66,9 @@ function attempt(history: History, node: string, lost: Interval): Verdict {
   const next = holdings.find(
     ({ node: pod, acquiredMs }) => !isHere(pod) && lost.from < acquiredMs && acquiredMs < lost.to,
   )
+  // A Pod from before the takeover was started by the old leader, or by hand.
   const served = requests.find(
-    (request) => (startedFor(history, request)?.firstSeenMs ?? 0) > lost.from,
+    (request) => (startedFor(history, request)?.firstSeenMs ?? 0) > (next?.acquiredMs ?? Infinity),
   )
   if (next && served)
     return pass(

@@ -28,7 +28,7 @@ export const lab = defineLab({
   notOn: {
     kind: 'this lab runs an HAProxy on cp-1 as its gateway, and the nodes of kind have none',
   },
-  classDebriefing: { onTheWay: ['activator-unharmed', 'no-standby'] },
+  classDebriefing: { onTheWay: ['activator-unharmed', 'no-standby', 'not-served-yet'] },
   tasks,
 })
 

@@ -21,7 +21,7 @@ export const tasks: readonly TaskSpec[] = [
     kind: 'do',
     hints: {
       'activator-unharmed': [
-        'The activator must become unready by itself. If you stop it, you learn nothing about the autoscaler.',
+        'The activator must become unready by itself. If you have stopped it, bring the autoscaler back and wait until both are Ready.',
         'Its readiness probe has to fail five times, 5 s apart. A deleted autoscaler is replaced sooner than that.',
         `${POWER_OFF} Leave the worker off for a minute.`,
       ],
