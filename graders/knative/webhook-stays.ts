@@ -1,6 +1,10 @@
 /** Checks that a webhook Pod was lost, and that the API server could always call another webhook Pod. */
 import {
+  EVICTED,
   type GraderContext,
+  type History,
+  type PodLife,
+  TOLD_TOGETHER_MS,
   type Timeline,
   type Verdict,
   unobservable,
@@ -8,6 +12,7 @@ import {
   endpointsReady,
   fail,
   judge,
+  nodeCordoned,
   pass,
   seconds,
 } from '../../src/grading/index.ts'
@@ -32,7 +37,14 @@ const LATE_MS = 15_000
 export function webhookStays(context: GraderContext): Verdict {
   const { history } = context
   const now = context.now()
-  const blind = unobservable(context, ['endpoints', 'processes', 'pods', 'autoscalers', 'webhooks'])
+  const blind = unobservable(context, [
+    'endpoints',
+    'processes',
+    'pods',
+    'nodes',
+    'autoscalers',
+    'webhooks',
+  ])
   if (blind) return blind
   const open = CONFIGURATIONS.find((name) => !failsClosed(context, name))
   if (open) {
@@ -51,6 +63,7 @@ export function webhookStays(context: GraderContext): Verdict {
       // A webhook Pod counts as lost when its deletion begins, because it gets no new clients from then on. Its process
       // continues until it has received no request for 45 s.
       const [life] = history.pods({ namespace: NAMESPACE, name: pod })
+      if (life && wasDrained(history, life)) return []
       const lostMs = Math.min(life?.deletingMs ?? Infinity, run.exitMs ?? Infinity)
       const evidence = [...run.evidence, ...(life?.evidence ?? [])]
       return [{ pod, evidence, lostMs }]
@@ -72,7 +85,7 @@ export function webhookStays(context: GraderContext): Verdict {
     return twoNow
       ? fail(
           'none-lost',
-          'Two webhook Pods are Ready, and neither has been lost yet. Delete one of them.',
+          'Two webhook Pods are Ready. Delete one of them. An eviction by a drain does not count.',
         )
       : fail(
           'one-webhook',
@@ -88,6 +101,14 @@ export function webhookStays(context: GraderContext): Verdict {
         'one-webhook',
         `There is one webhook Pod, and its HPA minimum is ${min}. Set it to ${LEAST}.`,
       )
+}
+
+/** The drain of an earlier task often evicts a webhook Pod. That must not pass this task before the learner has begun it. */
+function wasDrained(history: History, { node, endReason, deletingMs: ms }: PodLife): boolean {
+  if (endReason !== EVICTED || node === null || ms === null) return false
+  return nodeCordoned(history, node).holding.some(
+    ({ from, to }) => from - TOLD_TOGETHER_MS < ms && ms < to,
+  )
 }
 
 interface Loss {

@@ -36,7 +36,7 @@ export const lab = defineLab({
   watch: ['workloads', 'pdbs', 'webhooks', 'autoscalers'],
   setup: ({ writeFile }: SetupContext) => writeFile('workstation', 'hello.yaml', HELLO),
   engines: ['namespaces', 'kind'],
-  classDebriefing: { onTheWay: ['budget-blocks'] },
+  classDebriefing: { onTheWay: ['budget-blocks', 'none-lost'] },
   tasks: [
     {
       id: 'three-activators',
