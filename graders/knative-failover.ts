@@ -9,7 +9,7 @@ import {
   pass,
 } from '../src/grading/index.ts'
 import { controllerEnded } from './knative/controller-ended.ts'
-import { NAMESPACE, endedControllers, linesOf, tookMs } from './knative/elections.ts'
+import { NAMESPACE, endedControllers, freedEarly, linesOf, tookMs } from './knative/elections.ts'
 import { serviceInTheGap } from './knative/service-in-the-gap.ts'
 import { tuned } from './knative/tuned.ts'
 
@@ -68,7 +68,11 @@ function twoControllers(context: GraderContext): Verdict {
 function savedSeconds(context: GraderContext): Promise<Verdict> {
   return judgeAnswer(context, 'saved-seconds', numberOf('seconds'), ({ said, ms }) => {
     const crashes = endedControllers(context.history).filter(
-      (each) => each.how === 'kill' && each.standbys.length > 0 && each.ms + tookMs(each) <= ms,
+      (each) =>
+        each.how === 'kill' &&
+        each.standbys.length > 0 &&
+        freedEarly(each).length === 0 &&
+        each.ms + tookMs(each) <= ms,
     )
     const of = (leaseSeconds: number) =>
       crashes.filter(({ lost }) =>

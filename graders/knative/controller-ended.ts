@@ -5,6 +5,7 @@
 import {
   type GraderContext,
   type Verdict,
+  agreed,
   unobservable,
   fail,
   pass,
@@ -16,6 +17,7 @@ import {
   controllerRuns,
   controllerTurns,
   endedControllers,
+  freedEarly,
   linesOf,
   tookMs,
 } from './elections.ts'
@@ -29,7 +31,7 @@ export interface WantedEnd {
 /**
  * Passes with the number of seconds until the last lease was taken over. Codes: `leader-not-ended`,
  * `standby-ended`, `ended-by-kill`, `ended-by-term`, `ended-otherwise`, `machine-lost`, `no-standby`,
- * `other-timers`, `no-takeover-yet`.
+ * `other-timers`, `leases-freed`, `no-takeover-yet`.
  */
 export function controllerEnded(context: GraderContext, wanted: WantedEnd): Verdict {
   const ended = endedControllers(context.history)
@@ -119,6 +121,14 @@ function obstacle(ended: EndedController, { how, leaseSeconds }: WantedEnd): Ver
       'other-timers',
       `${pod} held ${lasting} s Leases. Kill a controller that holds ${leaseSeconds} s Leases.`,
       linesOf(lost),
+    )
+  }
+  const freed = freedEarly(ended)
+  if (freed.length > 0) {
+    return fail(
+      'leases-freed',
+      `${pod} was killed, but ${freed.length} of its Leases ${agreed(freed.length, 'was', 'were')} deleted or released, which cut the failover short. Kill the leader again, and let its Leases expire.`,
+      linesOf(freed),
     )
   }
   return null

@@ -125,6 +125,12 @@ export function tookMs({ ms, lost, taken }: EndedController): number {
   return Math.max(...taken.map(({ holding }) => holding.acquiredMs)) - ms
 }
 
+/** The leases of a killed controller that were deleted or released, so that no standby had to wait for their expiry. */
+export function freedEarly({ how, lost }: EndedController): Turn[] {
+  if (how !== 'kill') return []
+  return lost.filter(({ holding: { endedBy } }) => endedBy === 'deleted' || endedBy === 'released')
+}
+
 export function linesOf(turns: readonly Turn[]): number[] {
   return [
     ...new Set(

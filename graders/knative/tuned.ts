@@ -13,7 +13,7 @@ import {
   unanswered,
 } from '../../src/grading/index.ts'
 import { ELECTION_CONFIG, type ElectionConfig, writtenAt } from './election-config.ts'
-import { RECONCILERS, type Turn, controllerTurns, linesOf } from './elections.ts'
+import { RECONCILERS, type Turn, controllerRuns, controllerTurns, linesOf } from './elections.ts'
 
 /**
  * How long a lease may be free, in ms, before it is certain that no controller can take it. A standby looks at a free
@@ -53,7 +53,7 @@ export async function tuned(context: GraderContext, wanted: Timers): Promise<Ver
     }),
   )
   const turns = controllerTurns(history)
-  const blind = unobservable(context, ['leases'])
+  const blind = unobservable(context, ['leases', 'processes'])
   if (blind) return blind
   const last = turns.flatMap((of) => of.at(-1) ?? [])
   const held = last.filter(({ holding }) => holding.untilMs === null)
@@ -86,6 +86,16 @@ export async function tuned(context: GraderContext, wanted: Timers): Promise<Ver
     holding.durationSeconds !== wanted['lease-duration'] || (run?.startMs ?? Infinity) < writtenMs
   const asWanted = held.filter((turn) => turn.run !== null && !isOld(turn))
   if (asWanted.length >= RECONCILERS) {
+    const standby = controllerRuns(history).find(
+      ({ run }) => run.exitMs === null && (run.startMs ?? Infinity) < writtenMs,
+    )
+    if (standby) {
+      return fail(
+        'not-restarted',
+        `${standby.pod} started before the timers were written, so it would take over with the old ones. Restart all controllers, including standbys.`,
+        standby.run.evidence,
+      )
+    }
     return pass(
       `${asWanted.length} Leases of ${wanted['lease-duration']} s are held by controllers that started with the new timers.`,
       linesOf(asWanted),

@@ -212,6 +212,13 @@ function endHints(
       'Each of the nine Leases is taken over separately. With the default timers this takes 50 to 104 s after a crash, and up to 22 s after a clean shutdown.',
       `Wait, and watch: ${LEASE} -w`,
     ],
+    ...(how === 'kill' && {
+      'leases-freed': [
+        'A standby takes a free Lease at once. This task measures how long it waits for a Lease to expire.',
+        'Wait until both controllers are Ready and all nine Leases have a holder. After the kill, leave the Leases alone.',
+        solution,
+      ],
+    }),
     ...own,
     '*': [solution],
   }
