@@ -71,7 +71,10 @@ test('a login counts as watching only where its commands can be followed', () =>
 
 test.each([
   ['./install && lab start && watch lab check', 0],
+  ['./install; kubectl get pods -w', 0],
   ['watch lab check; ./fix', 1],
+  ['lab start; kubectl get pods -w; ./fix; lab check', 1],
+  ['watch kubectl get nodes; ./fix; lab check', 1],
 ])('Ctrl+C after the line %s is %i manual steps', (line, steps) => {
   const { wakings, shell } = lab()
   shell.entered(line)

@@ -104,5 +104,13 @@ export function onlyReads(line: string, depth = 0): boolean {
 /** A login through `ssh` changes nothing. Only a terminal can follow the commands that are typed there. */
 export const isLogin = (line: string): boolean => /^ssh( -t)? \w[\w@.-]*$/.test(line)
 
-/** Whether the line ends with a command that only reads, as `./install && lab start && watch lab check` does. */
-export const endsWithRead = (line: string): boolean => onlyReads(line.split(/&&|;/).at(-1) ?? '')
+/**
+ * Whether the line ends with commands that only read, as `./install && lab start && watch lab check` does. They begin at
+ * the first `lab start` or `watch`, because Ctrl+C ends `watch`, and the shell continues with the rest of the line.
+ */
+export function endsWithRead(line: string): boolean {
+  const commands = line.split(/&&|;/)
+  const start = commands.findIndex((command) => /^\s*(lab start|watch)( |$)/.test(command))
+  // Without one, `start` is -1, which leaves the last command.
+  return onlyReads(commands.slice(start).join(';'))
+}
