@@ -53,6 +53,17 @@ it('does not count a gap that was cut short, or one with a changed control plane
     expect(await served([...BEFORE, ...AFTER], change)).toBe('fail control-plane-touched')
 })
 
+it('does not count a test with a pause, in which a Lease of any length can expire', async () => {
+  const log = createEvidenceLog()
+  log.ready(1000)
+  log.app(1000, 400_000, true, { target: 'job-monitor' })
+  log.write(10_000, { kind: 'note', topic: 'test', text: '' })
+  const values = { saw: 'takeover', node: 'w-1', takeoverMs: 310_000 }
+  log.gap('pause', 60_000, 360_000)
+  log.write(370_000, { kind: 'note', topic: 'test-end', text: '', values })
+  expect(await judged(grader, 'again', { history: log.history })).toBe('fail paused')
+})
+
 it.each([
   ['leaderElection.renewDeadline', 'pass ok'],
   ['renewDeadline: 10s', 'pass ok'],

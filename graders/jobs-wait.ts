@@ -14,6 +14,7 @@ import {
   fail,
   judgeAnswer,
   oneNamed,
+  overlaps,
   pass,
   seconds,
 } from '../src/grading/index.ts'
@@ -71,7 +72,12 @@ function cause(context: GraderContext): Promise<Verdict> {
   )
 }
 
-function testPassed(_: GraderContext, { findings }: TestRecord): Verdict {
+function testPassed({ history }: GraderContext, { findings, window }: TestRecord): Verdict {
+  if (history.pauses().some((pause) => overlaps(pause, window)))
+    return fail(
+      'paused',
+      'The lab was paused, and Leases keep expiring during a pause, so the test does not count.',
+    )
   const seen = findings as Seen
   const gap = `the API’s outage of ${GAP_MS / 1000} s`
   switch (seen.saw) {
