@@ -2,7 +2,13 @@
 import { servedLately } from '../labs/kubectl-hangs/health.ts'
 import { PATIENCE_MS, STABLE_MS } from '../labs/kubectl-hangs/limits.ts'
 import { AGENTS_NOTE, loadOn } from '../labs/kubectl-hangs/load.ts'
-import { AGENTS, CONTROL_PLANES, culpritOf } from '../labs/kubectl-hangs/scene.ts'
+import {
+  AGENTS,
+  CONTROL_PLANES,
+  LEVELS,
+  SYSTEM_LEVELS,
+  culpritOf,
+} from '../labs/kubectl-hangs/scene.ts'
 import { floodOf, isUnlimited } from '../labs/kubectl-hangs/seats.ts'
 import {
   type GraderContext,
@@ -12,6 +18,7 @@ import {
   judgeAnswer,
   oneNamed,
   pass,
+  testsOf,
   unanswered,
   userWriteLatency,
   userWritesUp,
@@ -69,6 +76,12 @@ function cause(context: GraderContext): Promise<Verdict> {
 async function nothingSwitchedOff(context: GraderContext): Promise<Verdict> {
   const served = servedLately(context)
   if (!served) return writesSlow(context)
+  // A test suspends the flood of the outage, although its Pods keep running.
+  if ((testsOf(context.history).at(-1)?.window.to ?? 0) > served.from)
+    return fail(
+      'not-stable-yet',
+      `This task is checked again ${STABLE_MS / 1000} s after the test has ended.`,
+    )
   const note = context.history.notes(AGENTS_NOTE).at(-1)
   if (note?.values.idle) {
     return fail(
@@ -80,22 +93,30 @@ async function nothingSwitchedOff(context: GraderContext): Promise<Verdict> {
   if (note && note.ms > served.from)
     return fail('not-stable-yet', `The agents have only just started working again. ${GOAL}`)
   return (
-    (await unlimitedFlood(context)) ??
+    (await uncontainedFlood(context)) ??
     pass('Writes are fast, and all three agents are running on every worker.')
   )
 }
 
-/** The faulty release may keep running, but not with every request that it likes. */
-async function unlimitedFlood(context: GraderContext): Promise<Verdict | undefined> {
+/** The faulty release may keep running, but only with a limit, and not in the seats of other clients. */
+async function uncontainedFlood(context: GraderContext): Promise<Verdict | undefined> {
   const sent = Math.max(...CONTROL_PLANES.map((node) => loadOn(context.history, node)?.amount ?? 0))
   if (sent === 0) return undefined
   const flood = await floodOf(context, sent).catch(() => undefined)
   if (!flood) return unanswered({ reason: 'an API server did not answer' })
   // Requests that were queued before a new FlowSchema stay in their old level for a while.
   const isExempt = flood.levels.includes('exempt')
-  if (!isExempt && !isUnlimited(flood.executed, sent)) return undefined
+  if (isExempt || isUnlimited(flood.executed, sent))
+    return fail(
+      'no-limit',
+      'Writes are fast, but the faulty release is still flooding the API servers with no limit. Roll it back or limit it.',
+    )
+  const shared = [...LEVELS, ...Object.keys(SYSTEM_LEVELS)].find((level) =>
+    flood.levels.includes(level),
+  )
+  if (!shared) return undefined
   return fail(
-    'no-limit',
-    'Writes are fast, but the faulty release is still flooding the API servers with no limit. Roll it back or limit it.',
+    'others-wait',
+    `Your writes are fast, but the faulty release is flooding the priority level ${shared}, which other clients need. Roll it back, or give it a level of its own.`,
   )
 }

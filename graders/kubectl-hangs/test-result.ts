@@ -1,4 +1,4 @@
-/** Judges a test: the faulty agent must run, be limited, and hold up no other client. */
+/** Judges a test's last release: the faulty agent must run, be limited, and hold up no other client. */
 import { mostlyServed } from '../../labs/kubectl-hangs/health.ts'
 import { isUnlimited } from '../../labs/kubectl-hangs/seats.ts'
 import {
@@ -12,7 +12,7 @@ import {
 } from '../../src/grading/index.ts'
 
 export function testPassed(context: GraderContext, { findings, strikes }: TestRecord): Verdict {
-  const agent = String(strikes[0]?.values.agent)
+  const agent = String(strikes.at(-1)?.values.agent)
   if (!findings.ran) {
     return fail(
       'agent-kept-out',

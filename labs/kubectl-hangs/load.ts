@@ -51,7 +51,7 @@ export const loadServer = (lab: SetupContext, target: string, user: string, amou
 /** The agent that the running test has made faulty, or else that of the outage, with the requests of each of its Pods. */
 function flooding({ history, seed }: Director): { agent: Agent; perPod: number } {
   const test = testsOf(history).at(-1)
-  const values = test?.isOver === false ? test.strikes[0]?.values : undefined
+  const values = test?.isOver === false ? test.strikes.at(-1)?.values : undefined
   const agent = AGENTS.find(({ name }) => name === values?.agent) ?? culpritOf(seed)
   return { agent, perPod: Number(values?.perPod ?? REQUESTS_PER_POD) }
 }

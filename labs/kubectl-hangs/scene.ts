@@ -34,7 +34,14 @@ export const AGENTS: readonly Agent[] = [
 ]
 
 /** The first level is that of the administrators. */
-const LEVELS = ['global-default', 'workload-low', 'workload-high']
+export const LEVELS = ['global-default', 'workload-low', 'workload-high']
+
+/** No bystander can ask as one of these clients, which would wait behind the agent in their priority level. */
+export const SYSTEM_LEVELS = {
+  system: 'the kubelets',
+  'node-high': 'the nodes’ heartbeats',
+  'leader-election': 'the leaders’ Leases',
+}
 
 const drawn = (seed: number): readonly Agent[] => shuffled(seed, 'agents', AGENTS)
 

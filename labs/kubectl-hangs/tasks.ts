@@ -49,6 +49,11 @@ export const tasks: readonly TaskSpec[] = [
         'Then restore what you deleted: kubectl apply -f ~/manifests/NAME.yaml',
       ],
       'no-limit': ['Roll back the faulty release, or limit it.', ROLL_BACK, ...OWN_LEVEL],
+      'others-wait': [
+        'Every client that shares a priority level with the agent still has to wait. After you change a FlowSchema, the old requests need about 40 s to drain.',
+        ROLL_BACK,
+        ...OWN_LEVEL,
+      ],
       '*': ['The task passes once writes have been fast for 10 s with everything running.'],
     },
   },
