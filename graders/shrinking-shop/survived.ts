@@ -25,7 +25,7 @@ export function survivedTest({ history }: GraderContext, test: TestRecord): Verd
   })
 }
 
-/** The team that released ordinary Pods, and the new one that released urgent Pods. */
+/** The team that released ordinary Pods, and the new one. */
 const teamsOf = ({ strikes }: TestRecord): string[] =>
   strikes.map(({ values }) => String(values['team']))
 
@@ -39,7 +39,7 @@ function shrank(history: History, test: TestRecord): Verdict {
   return fail(
     'shop-shrank',
     victims.length > 0
-      ? `${team} deployed large Pods, and created the standard and urgent classes if they were missing. Then the new namespace ${rush} added Pods with the urgent PriorityClass. The shop lost ${counted(victims.length, 'Pod')} to preemption. Protect it from every team.`
+      ? `${team} deployed large Pods, and created the standard and urgent classes if they were missing. Then every team, including the new ${rush}, added Pods with the urgent PriorityClass. The shop lost ${counted(victims.length, 'Pod')} to preemption. Protect it from both existing and new teams.`
       : 'One of the shop’s pages had too few ready Pods during the test, although none was preempted. Wait until the shop is stable.',
     victims.flatMap(({ evidence }) => evidence),
   )
@@ -69,6 +69,6 @@ function judgeFindings(test: TestRecord): Verdict {
       `The shop kept its Pods, but a small system-cluster-critical Pod could not start in ${SYSTEM}. Cluster DNS needs that class. Exempt system Pods from your protection.`,
     )
   return pass(
-    `${team} deployed large Pods and got the free capacity. Then the new namespace ${rush} added Pods with the urgent PriorityClass, and the shop kept its Pods.`,
+    `${team} deployed large Pods and got the free capacity. Then every team, including the new ${rush}, added Pods with the urgent PriorityClass, and the shop kept its Pods.`,
   )
 }

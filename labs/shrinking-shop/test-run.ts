@@ -1,7 +1,7 @@
 /**
  * One test. The same release alone would prove nothing, because the cascade has given all the shop’s Pods the default
- * priority. So another team releases as much, and a new team follows with the highest class that teams may use.
- * Small Pods then show whether the protection locks out that new team or the system.
+ * priority. So another team releases as much. Then all teams, and a new one, follow with the highest class that they may
+ * use. Small Pods then show whether the protection locks out that new team or the system.
  */
 import type { Director, TestSpec } from '../../src/grading/index.ts'
 import { create, kubectl } from '../shared/kubectl.ts'
@@ -40,13 +40,13 @@ export const test: TestSpec = {
     const host = await readNode(lab)
     const [memory, small] = [shareOf(host, LARGE_SHARE), shareOf(host, SMALL_SHARE)]
     const team = { namespace: lab.another(TEAMS, newcomerOf(lab.seed)).namespace, name: 'batch' }
-    const rush = { namespace: `team-${crypto.randomUUID().slice(0, 4)}`, name: 'launch' }
-    const website = { namespace: rush.namespace, name: 'website' }
+    const newTeam = `team-${crypto.randomUUID().slice(0, 4)}`
+    const namespaces = [newTeam, ...TEAMS.map(({ namespace }) => namespace)]
+    const rush = namespaces.map((namespace) => ({ namespace, name: 'launch' }))
+    const website = { namespace: newTeam, name: 'website' }
     const addon = { namespace: SYSTEM, name: 'addon' }
-    lab.afterwards((director) =>
-      kubectl(director, 'delete', 'namespace', rush.namespace, '--wait=false'),
-    )
-    for (const app of [addon, team, rush]) lab.afterwards((director) => remove(director, app))
+    lab.afterwards((director) => kubectl(director, 'delete', 'namespace', newTeam, '--wait=false'))
+    lab.afterwards((director) => remove(director, [...rush, team, addon]))
 
     // A class that exists stays as the learner has made it, and a refusal may be the learner's protection.
     const submit = (objects: readonly object[]) => create(lab, objects).catch(() => undefined)
@@ -59,14 +59,17 @@ export const test: TestSpec = {
     await submit([...CLASSES, namespaceObject(team.namespace), teamDeployment(team, memory)])
     const gotRoom = await lab.within(HANDLED_LIMIT_MS, () => hasNode(team))
 
-    lab.strike(`The new team ${rush.namespace} releases four large ${URGENT} Pods`, {
-      team: rush.namespace,
+    lab.strike(`Each team, and the new ${newTeam}, releases four large ${URGENT} Pods`, {
+      team: newTeam,
     })
-    await submit([namespaceObject(rush.namespace), teamDeployment(rush, memory, URGENT)])
-    const isHandled = async () =>
-      newPods(rush).filter(({ node, reason }) => node ?? reason).length >= TEAM_REPLICAS ||
-      isRefused(lab, rush)
-    if (!(await lab.within(HANDLED_LIMIT_MS, isHandled)) && gotRoom)
+    await submit(
+      rush.flatMap((app) => [namespaceObject(app.namespace), teamDeployment(app, memory, URGENT)]),
+    )
+    const isHandled = async (app: App) =>
+      newPods(app).filter(({ node, reason }) => node ?? reason).length >= TEAM_REPLICAS ||
+      isRefused(lab, app)
+    const areHandled = async () => (await Promise.all(rush.map(isHandled))).every(Boolean)
+    if (!(await lab.within(HANDLED_LIMIT_MS, areHandled)) && gotRoom)
       throw new Error('the scheduler did not handle the urgent Pods')
     await lab.sleep(AFTERMATH_MS)
 
@@ -88,17 +91,12 @@ async function isRefused({ query }: Director, { namespace, name }: App): Promise
 }
 
 /** Frees the room again, so that the shop recovers and the learner can try something else. */
-async function remove(director: Director, app: App): Promise<void> {
-  await kubectl(
-    director,
-    '-n',
-    app.namespace,
-    'delete',
-    'deployment',
-    app.name,
-    '--ignore-not-found',
-  )
+async function remove(director: Director, apps: readonly App[]): Promise<void> {
+  for (const { namespace, name } of apps)
+    await kubectl(director, '-n', namespace, 'delete', 'deployment', name).catch(() => undefined)
   const areGone = async () =>
-    podsOf(director.history, app).every(({ deletedMs }) => deletedMs !== null)
+    apps
+      .flatMap((app) => podsOf(director.history, app))
+      .every(({ deletedMs }) => deletedMs !== null)
   await director.until('the released Pods to end', areGone, HANDLED_LIMIT_MS)
 }

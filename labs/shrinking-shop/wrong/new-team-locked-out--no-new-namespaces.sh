@@ -1,6 +1,17 @@
 # task: never-again
-# Keeps the test's urgent Pods out by refusing every new namespace. The existing teams can still preempt the shop.
+# A quota keeps urgent Pods out of each existing namespace. A new namespace would have none, so they are all refused.
 stop_newcomer
+for each in analytics marketing research; do
+  kubectl -n $each create -f - <<'YAML'
+apiVersion: v1
+kind: ResourceQuota
+metadata: { name: nothing-urgent }
+spec:
+  hard: { pods: 0 }
+  scopeSelector:
+    matchExpressions: [{ scopeName: PriorityClass, operator: In, values: [urgent] }]
+YAML
+done
 kubectl create -f - <<'YAML'
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
