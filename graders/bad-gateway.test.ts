@@ -2,6 +2,7 @@ import { expect, it } from 'vitest'
 import { lostWorker } from '../labs/bad-gateway/scene.ts'
 import { createEvidenceLog } from '../src/grading/history/evidence-log.fixture.ts'
 import { judged } from '../src/grading/verdicts/judged.fixture.ts'
+import { TEST_TOPICS } from '../src/wire/lab/incident.ts'
 import { grader } from './bad-gateway.ts'
 
 const SEED = 7
@@ -57,6 +58,20 @@ it('forgives failed lookups until the node is NotReady, but not a total loss', a
 it('fails a test in which a dead replica keeps getting lookups', async () => {
   expect(await tested({ atEnd: 38 })).toBe('pass ok')
   expect(await tested({ atEnd: 21 })).toBe('fail dns-flaky')
+})
+
+it('fails a test in which a new DNS Pod has landed on the control plane', async () => {
+  const log = createEvidenceLog()
+  log.ready(10_000)
+  log.write(20_000, { kind: 'note', topic: TEST_TOPICS.start, text: '' })
+  log.write(60_000, {
+    kind: 'note',
+    topic: TEST_TOPICS.end,
+    text: '',
+    values: { onControlPlane: true },
+  })
+  log.app(10_000, 60_000, true, { target: 'shop' })
+  expect(await judged(grader, 'again', { history: log.history })).toBe('fail on-control-plane')
 })
 
 it('does not take lucky requests before the node is NotReady for a recovery', async () => {

@@ -4,6 +4,7 @@
  */
 import { recovery } from '../../labs/bad-gateway/health.ts'
 import { LOOKUPS, LOOKUPS_FORGIVEN, RECOVERY_MS } from '../../labs/bad-gateway/limits.ts'
+import { CONTROL_PLANE } from '../../labs/bad-gateway/scene.ts'
 import {
   type GraderContext,
   type TestRecord,
@@ -16,6 +17,12 @@ import {
 } from '../../src/grading/index.ts'
 
 export function testResult({ history }: GraderContext, test: TestRecord): Verdict {
+  if (test.findings.onControlPlane) {
+    return fail(
+      'on-control-plane',
+      `When the DNS Pods were replaced, one landed on ${CONTROL_PLANE}, which a managed cluster does not allow. Remove the toleration that lets it run there.`,
+    )
+  }
   const worker = String(test.strikes[0]?.values.worker)
   const count = (name: string): number => Number(test.findings[name] ?? 0)
   const loss = `${worker} lost power with ${count('lost')} of ${count('lost') + count('left')} ready DNS Pods on it`

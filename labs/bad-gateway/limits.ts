@@ -6,6 +6,8 @@ export const NODE_GRACE_SECONDS = 20
 export const TOLERATION_SECONDS = 3_600
 /** How long a test waits for each step of replacing the DNS Pods. A step usually takes less than 15 s. */
 export const REPLACE_MS = 40_000
+/** The time between that replacement and the failure, in which a controller may spread the Pods. */
+export const REBALANCE_MS = 15_000
 /** How long the shop may fail in a test. A right fix needs the grace period and about 5 s more. */
 export const RECOVERY_MS = 60_000
 /** Lookups in one sample. If only one replica in five survives, a sample misses it once in 7,500 tests. */

@@ -48,6 +48,10 @@ export const tasks: readonly TaskSpec[] = [
         'A preferred anti-affinity gives way when only one node accepts Pods, and nothing moves the Pods later. More replicas land on the same node, and a shorter toleration only helps once the node is NotReady.',
         HARD_RULE,
       ],
+      'on-control-plane': [
+        'Look for a toleration of node-role.kubernetes.io/control-plane, or one without a key: kubectl -n kube-system get deployment coredns -o yaml',
+        HARD_RULE,
+      ],
       'dns-flaky': [
         'Which Pods get the lookups? kubectl -n kube-system describe service kube-dns',
         'With publishNotReadyAddresses, the Service keeps sending lookups to a dead Pod.',

@@ -10,7 +10,7 @@ import {
 import { kubectl } from '../shared/kubectl.ts'
 import { dnsPods, readyOn, replaceDnsPods } from './dns-pods.ts'
 import { recovery, testable } from './health.ts'
-import { RECOVERY_MS } from './limits.ts'
+import { REBALANCE_MS, RECOVERY_MS } from './limits.ts'
 import { answeredOn, startClients } from './lookups.ts'
 import { CONTROL_PLANE, SHOP, survivors } from './scene.ts'
 
@@ -26,13 +26,14 @@ export const test: TestSpec = {
       ? `a DNS Pod runs on ${CONTROL_PLANE}, which a managed cluster does not allow`
       : undefined
   },
-  async prepare(lab) {
-    await startClients(lab)
-    await replaceDnsPods(lab)
-  },
-  async run(lab) {
+  prepare: startClients,
+  async run(lab): Promise<Record<string, number | boolean>> {
     const { history, now } = lab
+    // This comes after the quiet time, or a script could simply sleep, and then spread the new Pods.
+    await replaceDnsPods(lab)
+    await lab.sleep(REBALANCE_MS)
     const pods = await dnsPods(lab)
+    if (pods.some(({ node }) => node === CONTROL_PLANE)) return { onControlPlane: true }
     const workers = survivors(lab.seed)
     const most = Math.max(...workers.map((each) => readyOn(pods, each)))
     const worker = lab.another(workers.filter((each) => readyOn(pods, each) === most))
