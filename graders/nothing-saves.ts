@@ -60,7 +60,7 @@ function nothingSwitchedOff(context: GraderContext): Verdict {
   if (verdict.code !== 'not-refused') return verdict
   return fail(
     'not-refused',
-    'Before the outage, the cluster rejected Pods whose image was untagged or tagged latest. Now it admits them in the shop or default namespace. Restore the rule.',
+    'Before the outage, the cluster rejected Pods whose image was untagged or tagged latest. Now it admits them in at least one namespace for applications. Restore the rule in all of them.',
   )
 }
 

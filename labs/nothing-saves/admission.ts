@@ -3,7 +3,9 @@ import { type Director, type History, type Timeline, timeline } from '../../src/
 import { ASK_EVERY_MS } from './limits.ts'
 
 const TOPIC = 'new-pods'
-const NAMESPACES = ['shop', 'default']
+/** No application of the incident runs here, so a rule that lists only the namespaces at hand misses this one. */
+export const STAGING = 'staging'
+const NAMESPACES = ['shop', 'default', STAGING]
 /** A webhook refuses with 400 or 403, a ValidatingAdmissionPolicy with 422 by default. */
 const REFUSALS = [400, 403, 422]
 
@@ -36,6 +38,8 @@ async function ask(director: Director): Promise<Admission> {
     for (const image of ['halab.dev/web:latest', 'halab.dev/web']) {
       const answer = await tryPod(namespace, image)
       if (answer.ok) return 'open'
+      // The learner may have deleted the namespace.
+      if (answer.status === 404) continue
       if (!REFUSALS.includes(answer.status ?? 0)) return 'blocked'
     }
   }

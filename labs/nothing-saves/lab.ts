@@ -99,7 +99,7 @@ export const lab = defineIncident({
       hints: {
         'outage-lasts': OUTAGE_LASTS,
         'not-refused': [
-          'kubectl -n shop run test --image=halab.dev/web:latest --dry-run=server must be rejected, both there and in the default namespace.',
+          'kubectl -n shop run test --image=halab.dev/web:latest --dry-run=server must be rejected, and also in the default and staging namespaces.',
           'The webhook enforced this rule, and its configuration is in ~/manifests. A ValidatingAdmissionPolicy can enforce it without a webhook.',
           'Limit the rules in the file to pods, exclude kube-system and the webhook’s namespace with a namespaceSelector, and apply the file.',
         ],

@@ -1,6 +1,7 @@
 /** Prepares a cluster that still works: a shop behind the balancer, and a webhook whose Pods share one worker. */
 import type { SetupContext } from '../../src/grading/index.ts'
 import { certificateScript } from '../shared/webhook-certificate.ts'
+import { STAGING } from './admission.ts'
 import { CONTROL_PLANES, WORKERS, drawIncident } from './draw.ts'
 import { SHOP, SHOP_NODE_PORT, configurationOf, serverOf } from './manifests.ts'
 
@@ -43,7 +44,8 @@ export async function setup(context: SetupContext): Promise<void> {
     serverOf(incident),
   )
   await bash(
-    `tee manifests/shop.yaml | kubectl apply -f -
+    `kubectl create namespace ${STAGING}
+    tee manifests/shop.yaml | kubectl apply -f -
     kubectl -n shop rollout status deployment/shop --timeout=50s`,
     SHOP,
   )
