@@ -2,7 +2,6 @@ import { expect, it } from 'vitest'
 import { lostWorker } from '../labs/bad-gateway/scene.ts'
 import { createEvidenceLog } from '../src/grading/history/evidence-log.fixture.ts'
 import { judged } from '../src/grading/verdicts/judged.fixture.ts'
-import { TEST_TOPICS } from '../src/wire/lab/incident.ts'
 import { grader } from './bad-gateway.ts'
 
 const SEED = 7
@@ -63,10 +62,10 @@ it('fails a test in which a dead replica keeps getting lookups', async () => {
 it('fails a test in which a new DNS Pod has landed on the control plane', async () => {
   const log = createEvidenceLog()
   log.ready(10_000)
-  log.write(20_000, { kind: 'note', topic: TEST_TOPICS.start, text: '' })
+  log.write(20_000, { kind: 'note', topic: 'test-start', text: '' })
   log.write(60_000, {
     kind: 'note',
-    topic: TEST_TOPICS.end,
+    topic: 'test-end',
     text: '',
     values: { onControlPlane: true },
   })
