@@ -181,7 +181,7 @@ async function cured(context: GraderContext): Promise<Verdict> {
   )
 }
 
-/** A `fail` if the next update would be blocked, or would remove several Pods of a component at once. */
+/** Fails if the next rollout would get stuck, or would remove several Pods of a component at once. */
 function whyNotUpdatable(
   { history, topology }: GraderContext,
   { deployments }: ControlPlane,
