@@ -181,7 +181,7 @@ async function cured(context: GraderContext): Promise<Verdict> {
   )
 }
 
-/** Fails if the next rollout would get stuck, or would remove several Pods of a component at once. */
+/** Fails if the next rollout would hang, or take down more than one of a component's Pods at a time. */
 function whyNotUpdatable(
   { history, topology }: GraderContext,
   { deployments }: ControlPlane,
