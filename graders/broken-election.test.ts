@@ -78,6 +78,16 @@ describe('a repaired election', () => {
     expect(await one.says()).toBe('pass ok')
   })
 
+  it('waits for a holder that cannot renew while etcd has no leader', async () => {
+    const one = lab()
+    one.renewAll(40_000)
+    one.exit(41_000, 'cp-1/etcd', 5, { signal: 'SIGKILL', by: 'learner' })
+    one.start(49_000, 'cp-1/etcd', 6)
+    expect(await one.says()).toBe('fail proof-pending')
+    one.exit(54_000, 'cp-2/haproxy', 1)
+    expect(await one.says()).toBe('fail nobody-leads')
+  })
+
   it.each([
     ['=500ms', 'fail hasty-candidate'],
     [' 1.5s', 'fail hasty-candidate'],

@@ -40,6 +40,12 @@ export function proofOf(context: GraderContext, settled: readonly Settled[]): Ve
     : pass(`etcd lost its leader on ${lost.node}, and no lease changed hands.`, lost.evidence)
 }
 
+/** When etcd lost its leader, if that is so recent that renewals may still be waiting for the next one. */
+export function recentLossMs(context: GraderContext): number | undefined {
+  const lostMs = lostLeaders(context.history).at(-1)?.exitMs ?? -Infinity
+  return context.now() - lostMs < CALM_MS ? lostMs : undefined
+}
+
 /**
  * The verdict if a component has a process or a lease holder that is newer than the loss of etcd's leader. Either the
  * loss caused the restart or the change of the holder, or the learner repaired the election after the loss.

@@ -13,7 +13,7 @@ import {
   seconds,
 } from '../../src/grading/index.ts'
 import { takesPart } from './takes-part.ts'
-import { proofOf } from './proof.ts'
+import { proofOf, recentLossMs } from './proof.ts'
 import { ELECTED, type Elected, type Settled } from './settled.ts'
 import { whyHasty } from './timers.ts'
 
@@ -77,7 +77,7 @@ async function electionOf(context: GraderContext, component: Elected): Promise<S
   const holding = history.leases(component).at(-1)
   const renews =
     holding?.untilMs === null &&
-    now - holding.lastRenewedMs < RENEWED_WITHIN_MS &&
+    (recentLossMs(context) ?? now) - holding.lastRenewedMs < RENEWED_WITHIN_MS &&
     runs.some(({ node }) => node === holding.node)
   if (!renews) {
     return fail(
