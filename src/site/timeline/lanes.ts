@@ -71,14 +71,18 @@ export const nobody = (from: number, line: number): Span => ({
   line,
 })
 
+/** A bare "reset" would read like the lab's Reset button. An application's probe also says it for a refused connection. */
+const RESET_WORDS = { api: 'connection reset', app: 'connection failed' } as const
+
 /** How a line about writes or about an application is shown. */
 export function answered({
+  kind,
   ok,
   late,
   reason = 'failed',
   tookMs,
 }: ApiObservation | AppObservation): Pick<Span, 'tone' | 'label' | 'slowestMs'> {
-  if (!ok) return { tone: 'bad', label: reason }
+  if (!ok) return { tone: 'bad', label: reason === 'reset' ? RESET_WORDS[kind] : reason }
   return late ? { tone: 'slow', label: 'slow', slowestMs: tookMs } : { tone: 'ok', label: '' }
 }
 

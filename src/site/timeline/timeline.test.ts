@@ -312,6 +312,12 @@ describe('probes', () => {
     expect(row('writes')).toEqual(['ok 0-10250', 'timeout 10250-10300', 'ok 29000-30000'])
   })
 
+  it('say that the connection was reset, not the lab', () => {
+    const { at, row } = lab()
+    at(1000, { ...write(false, 0, 1000), reason: 'reset' })
+    expect(row('writes')).toEqual(['connection reset 0-1000'])
+  })
+
   it('extend to the present only while the next result may still arrive', () => {
     const { timeline, at, row } = lab()
     at(5000, write(true, 0, 5000))

@@ -10,7 +10,7 @@ import { type Members, whoOfTeam } from '../../wire/lab/seats.ts'
 import { faultMark } from '../lab-state/fault-words.ts'
 import { learnerLabel } from '../lab-state/whose-lab.ts'
 import { isRare } from './lane-kinds.ts'
-import { type Lane, type Span, spanAt } from './lanes.ts'
+import { type Lane, type Span, answered, spanAt } from './lanes.ts'
 import type { Timeline } from './timeline.ts'
 import { clockTime } from './view.ts'
 
@@ -49,14 +49,8 @@ function spanWords(span: Span | undefined, ms: number): string {
 
 export const slowWords = (slowestMs: number): string => `slow, up to ${duration(slowestMs)}`
 
-function answerWords({
-  ok,
-  late,
-  reason = 'failed',
-  tookMs,
-  count,
-}: ApiObservation | AppObservation): string {
-  return `${late ? slowWords(tookMs) : ok ? 'ok' : reason}, ${count}×`
+function answerWords(line: ApiObservation | AppObservation): string {
+  return `${line.late ? slowWords(line.tookMs) : answered(line).label || 'ok'}, ${line.count}×`
 }
 
 function actorOf({ by, seat }: FaultObservation, members: Members): string {
