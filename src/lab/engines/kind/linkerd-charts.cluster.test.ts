@@ -15,12 +15,12 @@ const FILES = {
   'linkerd-crds/templates/all.yaml': 'kind: CustomResourceDefinition\nmetadata: { name: servers }',
   'linkerd-control-plane/Chart.yaml': chart('linkerd-control-plane'),
   'linkerd-control-plane/values.yaml': 'replicas: 1',
-  'linkerd-control-plane/values-ha.yaml': 'replicas: 3',
+  'linkerd-control-plane/values-ha.yaml': '{ highAvailability: true, replicas: 3 }',
   'linkerd-control-plane/templates/all.yaml': `
 kind: ConfigMap
 metadata: { name: linkerd-config, {{ include "place" . }} }
 data:
-  values: 'replicas: {{ .Values.replicas }}'
+  values: {{ pick .Values "highAvailability" "replicas" | toYaml | quote }}
   issuer: {{ quote .Values.identity.issuer.tls.crtPEM }}
 ---
 kind: CronJob
@@ -47,7 +47,7 @@ test.for([
     {
       metadata: { name: 'linkerd-config', namespace: 'linkerd' },
       data: {
-        values: `{\n  "replicas": ${replicas}\n}\n`,
+        values: `{\n  "highAvailability": ${ha},\n  "replicas": ${replicas}\n}\n`,
         issuer: certificates.issuer.cert.trim(),
       },
     },
