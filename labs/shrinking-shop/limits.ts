@@ -17,3 +17,5 @@ export const STABLE_MS = 3_000
 export const HANDLED_LIMIT_MS = 15_000
 /** How long a test continues after that. The scheduler removes its victims in the background. */
 export const AFTERMATH_MS = 4_000
+/** How long a deleted Pod may take to end. One that was just starting misses its SIGTERM, and is killed after 30 s. */
+export const ENDED_LIMIT_MS = 40_000

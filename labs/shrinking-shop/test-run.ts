@@ -3,11 +3,12 @@
  * priority. So another team releases as much. Then all teams, and a new one, follow with the highest class that they may
  * use. Small Pods then show whether the protection locks out that new team or the system.
  */
-import type { Director, TestSpec } from '../../src/grading/index.ts'
+import type { Director, PodLife, Test, TestSpec } from '../../src/grading/index.ts'
 import { create, kubectl } from '../shared/kubectl.ts'
 import { type PodList, podsPath, shopRepaired } from './health.ts'
 import {
   AFTERMATH_MS,
+  ENDED_LIMIT_MS,
   HANDLED_LIMIT_MS,
   LARGE_SHARE,
   SMALL_SHARE,
@@ -74,11 +75,18 @@ export const test: TestSpec = {
     await lab.sleep(AFTERMATH_MS)
 
     // These Pods come last, because during a preemption the workers look overfull even to a small Pod.
+    await deletionsEnd(lab)
     await submit([singlePod(website, small), singlePod(addon, small, 'system-cluster-critical')])
     const waiting = () => [website, addon].find((app) => !hasNode(app))
     await lab.within(HANDLED_LIMIT_MS, () => !waiting())
     return { shopPriority, gotRoom, lockedOut: waiting()?.namespace ?? '' }
   },
+}
+
+/** A Pod that is still terminating holds its room, and that must not count against the learner. */
+function deletionsEnd(lab: Test): Promise<boolean> {
+  const isEnding = ({ deletingMs, deletedMs }: PodLife) => deletingMs !== null && deletedMs === null
+  return lab.within(ENDED_LIMIT_MS, () => !lab.history.pods({ since: 'boot' }).some(isEnding))
 }
 
 /** True if the API server has refused the Deployment or one of its Pods. */
@@ -98,5 +106,5 @@ async function remove(director: Director, apps: readonly App[]): Promise<void> {
     apps
       .flatMap((app) => podsOf(director.history, app))
       .every(({ deletedMs }) => deletedMs !== null)
-  await director.until('the released Pods to end', areGone, HANDLED_LIMIT_MS)
+  await director.until('the released Pods to end', areGone, ENDED_LIMIT_MS)
 }
