@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createLab } from '../src/course/own/new-lab.ts'
 import { type Halab, startHalab } from './support/halab.ts'
-import { expectPassed, startLab, task, terminalText } from './support/lab.ts'
+import { endLab, expectPassed, startLab, task, terminalText } from './support/lab.ts'
 import { click, playLesson, screenOf } from './support/recording.ts'
 import { expect, expectAccessible, test } from './support/test.ts'
 
@@ -41,6 +41,8 @@ test('a new lab is solved with the buttons of its lesson', async ({ page }) => {
   await task(page, 'phase').getByRole('radio', { name: 'Pending' }).check()
   await task(page, 'phase').getByRole('button', { name: 'Answer' }).click()
   await expectPassed(page, 'phase')
+  // A lesson offers its recording only while no lab runs.
+  await endLab(page)
 
   await page.getByRole('link', { name: 'My progress: 1 of 1 labs' }).click()
   await expect(page.locator('.progress-lesson')).toHaveAttribute('data-standing', 'done')
