@@ -91,7 +91,7 @@ async function threeServers(context: GraderContext): Promise<Verdict> {
   const standing = standingAt(context, history.lastMs)
   const short = missing(standing, servers)
   if (!short) {
-    const other = whileSettling(context, standing) ?? (await otherPath(context))
+    const other = whileSettling(context, BALANCER) ?? (await otherPath(context))
     if (other) return other
     return pass(
       `${BALANCER} has ${servers.join(', ')} in rotation and checks each of them over HTTPS.`,

@@ -56,7 +56,7 @@ async function forwarding(context: GraderContext): Promise<Verdict> {
   const blind = unobservable(context, ['balancer'])
   if (blind) return blind
   if (up.length === servers.length) {
-    const settling = whileSettling(context, known)
+    const settling = whileSettling(context, SECOND)
     if (settling) return settling
     const unchecked = servers.filter((name) => known.get(name)?.check !== 'L7')
     if (unchecked.length > 0) {

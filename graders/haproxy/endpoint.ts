@@ -20,12 +20,14 @@ export function serversOf({ topology }: GraderContext): string[] {
   return Array.from({ length: topology.controlPlanes }, (_, i) => `cp-${i + 1}`)
 }
 
-/** A `fail` if a full rotation is too new to be judged. `rotation` has the last change of each server. */
-export function whileSettling(
-  context: GraderContext,
-  rotation: ReadonlyMap<string, RotationChange>,
-): Verdict | null {
-  const changed = serversOf(context).map((name) => rotation.get(name)?.ms ?? 0)
+/** A `fail` if a full rotation is too new to be judged. Clients that come and go do not change the rotation. */
+export function whileSettling(context: GraderContext, balancer: string): Verdict | null {
+  const lines = context.history.rotation(balancer, 'boot')
+  const isChange = ({ up, check }: RotationChange, i: number, all: RotationChange[]) =>
+    up !== all[i - 1]?.up || check !== all[i - 1]?.check
+  const changed = serversOf(context).map(
+    (name) => lines.filter(({ server }) => server === name).findLast(isChange)?.ms ?? 0,
+  )
   if (context.now() - Math.max(context.history.readyMs ?? 0, ...changed) >= SETTLED_MS) return null
   const message = `All servers are in rotation. They must stay that way for ${SETTLED_MS / 1000} s.`
   return fail('settling', message)

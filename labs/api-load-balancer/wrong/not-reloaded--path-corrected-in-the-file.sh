@@ -10,5 +10,5 @@ backend kube-apiservers
     server cp-3 172.30.0.13:6443
 END
 reload_haproxy
-until { lab check three-servers || true; } | grep 'does not request' >/dev/null; do sleep 0.5; done
+until [[ $(lab check three-servers) == *other-path* ]]; do sleep 0.5; done
 ssh lb-1 'sleep 2; sed -i s,/livez,/readyz, /etc/haproxy/haproxy.cfg'
