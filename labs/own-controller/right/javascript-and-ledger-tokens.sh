@@ -47,4 +47,4 @@ campaign().then(async (lease) => {
 })
 PROGRAM
 lab start
-while [[ $(lab check all) == *'test is running'* ]]; do sleep 2; done
+while [[ $(lab check all) == *test-running* ]]; do sleep 2; done

@@ -5,5 +5,5 @@ for node in cp-1 cp-2 cp-3; do
   if [ $node != $DEAD ] && [ $node != $ALIVE ]; then other=$node; fi
 done
 lab power-off $other
-until [[ $(lab check writes-went-on) == *'no write succeeded'* ]]; do sleep 1; done
+until [[ $(lab check writes-went-on) == *writes-stopped* ]]; do sleep 1; done
 lab power-on $other
