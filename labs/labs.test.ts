@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { expect, it } from 'vitest'
 import { advice, lessonAdvice } from '../src/grading/author/index.ts'
-import { solutionOf, wrongAttemptsOf } from '../src/grading/gate/attempts.ts'
+import { attemptsOf, solutionOf, wrongAttemptsOf } from '../src/grading/gate/attempts.ts'
 import { loadLab, loadLabs } from '../src/grading/labs/load.ts'
 
 const root = join(import.meta.dirname, '..')
@@ -35,6 +35,21 @@ it.each(labs.map((lab) => [lab.spec.id, lab] as const))(
     }
   },
 )
+
+it('has no script that waits for the words of a verdict instead of its code', async () => {
+  // A replay does not run scripts, so after a change of wording only the live gate would notice, by hanging.
+  const phrase = /lab check.*(?:\*|grep (?:-\w+ )*)(['"])\w+ [\w ]+\1/
+  const found = labs.map(async (lab) => {
+    const { right, wrong } = await attemptsOf(lab)
+    return [await solutionOf(lab), ...right, ...wrong].flatMap(({ name, script }) =>
+      script
+        .split('\n')
+        .filter((line) => phrase.test(line))
+        .map((line) => `${lab.spec.id}, ${name}: ${line}`),
+    )
+  })
+  expect((await Promise.all(found)).flat()).toEqual([])
+})
 
 it('gives a reason for each lab that does not run on the kind engine', () => {
   const silent = labs.filter(({ spec }) => !spec.engines.includes('kind') && !spec.notOn?.kind)

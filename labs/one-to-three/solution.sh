@@ -29,4 +29,4 @@ again kubectl -n kube-system rollout restart deployment coredns
 until lab check control-planes kube-proxy dns >/dev/null; do sleep 2; done
 
 until lab start; do sleep 1; done
-while [[ $(lab check survives || true) = *'is running'* ]]; do sleep 3; done
+while [[ $(lab check survives || true) = *test-running* ]]; do sleep 3; done

@@ -120,4 +120,4 @@ ssh cp-1 kubectl -n kube-system rollout restart deployment coredns
 until lab check control-planes worker dns >/dev/null; do sleep 1; done
 
 until lab start; do sleep 1; done
-while [[ $(lab check survives || true) = *'The test is at'* ]]; do sleep 5; done
+while [[ $(lab check survives || true) = *still-testing* ]]; do sleep 5; done

@@ -13,5 +13,5 @@ repair_balancers() {
 # Starts a game, and waits until task $1 no longer reports that the game is running.
 play_game() {
   until lab start 3; do sleep 1; done
-  while [[ $(lab check "$1") == *'The game is running'* ]]; do sleep 2; done
+  while [[ $(lab check "$1" --json) == *'"playing"'* ]]; do sleep 2; done
 }

@@ -34,4 +34,4 @@ retry 3 kubectl -n kube-system delete "$(kubectl -n kube-system get pods -l k8s-
 retry 30 lab check control-planes dns >/dev/null
 
 retry 20 lab start
-while [[ $(lab check survives || true) = *'is running'* ]]; do sleep 3; done
+while [[ $(lab check survives || true) = *test-running* ]]; do sleep 3; done

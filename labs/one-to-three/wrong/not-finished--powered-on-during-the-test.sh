@@ -17,5 +17,5 @@ until lab check control-planes >/dev/null; do sleep 2; done
 until lab start; do sleep 1; done
 until kubectl get pod canary-1 --request-timeout=2s; do sleep 0.5; done
 lab power-on cp-1
-while [[ $(lab check survives || true) = *'is running'* ]]; do sleep 3; done
-[[ $(lab check survives || true) = *'undid the test'* ]]
+while [[ $(lab check survives || true) = *test-running* ]]; do sleep 3; done
+[[ $(lab check survives || true) = *disturbed* ]]
