@@ -90,7 +90,7 @@ export const lab = defineLab({
           'lab freeze cp-2/kube-apiserver',
         ],
         'no-sessions': [
-          'No client had a session on that server when it froze.',
+          'No client had a session on that server when it froze. Connections from before a reload stay with the old HAProxy process, and do not count.',
           'The balancer sends each new connection to the next server, so three watches reach all three.',
           'Run lab thaw NODE/kube-apiserver, then for i in 1 2 3; do kubectl get nodes -w >/dev/null & done, and freeze the server again.',
         ],

@@ -1,7 +1,13 @@
 # Steps that the wrong attempts of this lab share.
 
-# Starts three watches, and waits until HAProxy reports a session to cp-2.
-open_session_to_cp_2() {
-  for _ in 1 2 3; do kubectl get nodes -w >/dev/null 2>&1 & done
-  until ssh lb-1 "echo 'show stat' | socat - /var/lib/haproxy/admin.sock" | grep '^kube-apiservers,cp-2,' | cut -d, -f5 | grep -qv '^0$'; do sleep 0.5; done
+# Opens watches until HAProxy reports two sessions to cp-2. One could be a passing request. The count is only read once
+# a watch runs, because just after a reload the old process may still answer.
+open_sessions_to_cp_2() {
+  local out sessions=0
+  while ((sessions < 2)); do
+    out=$(mktemp)
+    kubectl get nodes -w >"$out" 2>&1 &
+    until [ -s "$out" ]; do sleep 0.2; done
+    sessions=$(ssh lb-1 "echo 'show stat' | socat - /var/lib/haproxy/admin.sock" | awk -F, '$2 == "cp-2" {print $5}') || sessions=0
+  done
 }

@@ -1,6 +1,6 @@
 # task: sessions-cut
 # Ends the sessions by hand, as soon as HAProxy has marked the server as down.
-open_session_to_cp_2
+open_sessions_to_cp_2
 lab freeze cp-2/kube-apiserver
 ssh lb-1 sh <<'END'
 ask() { echo "$1" | socat - /var/lib/haproxy/admin.sock; }
