@@ -47,7 +47,8 @@ export function changesOf(attempt: Attempt): Change[] {
       (each) => attributed(each),
     ),
   ]
-  return grouped(all.filter(({ ms }) => isIn(attempt, ms)).sort((a, b) => a.line - b.line))
+  const own = all.filter(({ ms }) => isIn(attempt, ms))
+  return grouped(own.sort((a, b) => a.ms - b.ms || a.line - b.line))
 }
 
 function faultChange(line: LineOf<'fault'>): Change {

@@ -60,6 +60,18 @@ test('an incident begins when the lab is ready, and each test of the last task i
   ])
 })
 
+test('a file that a long script changed before an outage is no answer to that outage', () => {
+  const firstChange = (agoMs: number) => {
+    const log = repaired()
+    log.write(100_000, { kind: 'director', event: 'start' })
+    log.write(120_000, { kind: 'file', node: 'lb-1', path: '/etc/hosts', event: 'changed', agoMs })
+    log.app(100_000, 130_000, true)
+    return of(log).outages[1]?.firstChange
+  }
+  expect(firstChange(25_000)).toBeNull()
+  expect(firstChange(15_000)).toEqual({ afterMs: 5_000, by: 'unknown' })
+})
+
 test('until an incident is repaired or over, changes that may give its cause away are withheld', () => {
   const log = incident()
   log.fault(61_000, 'freeze', 'w-1', 'begin', { by: 'schedule' })

@@ -12,9 +12,9 @@ export function stepChanges(attempt: Attempt): Change[] {
       const said = { what: `Ran on ${node}`, subject: commandWords(text), form: 'command' } as const
       return { ms, line: n, by: 'learner', ...said, ...(seat && { seat }) }
     })
-  const files = linesOf(attempt, 'file').map(({ ms, n, node, path, event }): Change => {
+  const files = linesOf(attempt, 'file').map(({ ms, n, node, path, event, agoMs }): Change => {
     return {
-      ms,
+      ms: ms - (agoMs ?? 0),
       line: n,
       by: 'unknown',
       what: FILE_WORDS[event],

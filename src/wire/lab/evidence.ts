@@ -384,4 +384,6 @@ export interface FileObservation {
   readonly node: string
   readonly path: string
   readonly event: 'created' | 'changed' | 'deleted'
+  /** How long before this line the file changed. The line is written when the command ends, and a script can run for minutes. */
+  readonly agoMs?: number
 }

@@ -17,7 +17,7 @@ export function stepsOf(attempt: Attempt, changes: readonly Change[]): Step[] {
   for (const change of changes) {
     const { by, form, ms } = change
     const last = steps.at(-1)
-    // A file is recorded when its command has ended, and an editor may be open for long.
+    // An editor may be open for long before it saves the file.
     const follows =
       last?.change.form === 'command' && (form === 'file' || ms - last.change.ms <= FOLLOWS_MS)
     if (by !== 'learner' && by !== 'unknown') continue

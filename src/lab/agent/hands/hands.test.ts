@@ -1,7 +1,15 @@
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import type { Node } from '../../engines/types.ts'
 import type { Observation } from '../../../wire/lab/evidence.ts'
 import type { Waking } from '../../../wire/lab/incident.ts'
@@ -31,11 +39,35 @@ test('a command is recorded with its seat, its machine and the files that it has
   writeFileSync(join(root, 'outside/key'), '')
   symlinkSync(join(root, 'outside'), join(root, 'etc/link'))
   shell.ended()
+  const file = { kind: 'file', node: 'cp-1', agoMs: expect.any(Number) as number }
   expect(lines).toEqual([
     { kind: 'typed', node: 'cp-1', text: 'vi /etc/hosts', seat: 2 },
-    { kind: 'file', node: 'cp-1', path: '/etc/hosts', event: 'changed' },
-    { kind: 'file', node: 'cp-1', path: '/etc/link', event: 'created' },
+    { ...file, path: '/etc/hosts', event: 'changed' },
+    { ...file, path: '/etc/link', event: 'created' },
   ])
+})
+
+test.each([
+  ['written', (file: string) => writeFileSync(file, 'changed')],
+  ['deleted', (file: string) => rmSync(file)],
+])('a file that a long script has %s keeps its time, within that script', (_, change) => {
+  vi.useFakeTimers()
+  onTestFinished(() => void vi.useRealTimers())
+  const agoMs = (idleMs: number, runsMs: number, afterChangeMs: number): unknown => {
+    const { root, lines, shell } = lab()
+    vi.advanceTimersByTime(idleMs)
+    shell.entered('./repair && lab start')
+    change(join(root, 'etc/hosts'))
+    vi.advanceTimersByTime(runsMs)
+    const { ctimeMs } = statSync(
+      join(root, existsSync(join(root, 'etc/hosts')) ? 'etc/hosts' : 'etc'),
+    )
+    vi.setSystemTime(Math.ceil(ctimeMs) + afterChangeMs)
+    shell.ended()
+    return lines.find((line) => line.kind === 'file')?.agoMs
+  }
+  expect(agoMs(0, 90_000, 60_000)).toBe(60_000)
+  expect(agoMs(600_000, 90_000, 120_000)).toBe(90_000)
 })
 
 test('reading wakes nobody, but a change does, and so do keys for a program that is running', () => {

@@ -49,6 +49,7 @@ export function createHands(lab: HandsLab): Hands {
       /** The command that is running, unless it only reads. */
       let running: string | undefined = 'a shell without a prompt'
       let mayInterrupt = false
+      let enteredAt = performance.now()
       return {
         entered(line, host = first) {
           const reads = onlyReads(line) || (via === 'terminal' && isLogin(line))
@@ -59,13 +60,14 @@ export function createHands(lab: HandsLab): Hands {
           record(() => [
             { kind: 'typed', node, text, ...(reads && { reads }), ...(seat && { seat }) },
           ])
+          enteredAt = performance.now()
           if (running) acted(running)
         },
         keys(isInterrupt) {
           if (running && !(isInterrupt && mayInterrupt)) acted(`input for ${running}`)
         },
         ended() {
-          if (running) record((files) => files.changes())
+          if (running) record((files) => files.changes(performance.now() - enteredAt))
           running = undefined
         },
       }
