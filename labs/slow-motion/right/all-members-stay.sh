@@ -7,7 +7,10 @@ is_slow() { # SYNCS: whether more syncs than this have taken over 256 ms
 }
 balancer() { ssh lb-1 "echo $1 | socat - /var/lib/haproxy/admin.sock"; }
 step_aside() {
-  etcdctl --command-timeout 20s move-leader "$(etcdctl member list | grep -v "$(hostname)" | head -1 | cut -d, -f1)"
+  # Both commands go to the member that is slow, so either can time out.
+  while curl -s -m 2 127.0.0.1:2381/metrics | grep -qx 'etcd_server_is_leader 1'; do
+    etcdctl move-leader "$(etcdctl member list --consistency s | grep -v "$(hostname)" | head -1 | cut -d, -f1)" || sleep 1
+  done
   balancer 'show stat' | grep -q MAINT || balancer "disable server kube-apiservers/$(hostname)"
 }
 SCRIPT
