@@ -25,6 +25,6 @@ until lab load http://lb/ --for 6; do sleep 1; done
 worker=$(kubectl get pods -l app=web -o json | jq -r '[.items[].spec.nodeName] | group_by(.) | max_by(length)[0]')
 timeout 20 ssh "$worker" poweroff || true
 lab load http://lb/ --rate 2 --for 63 || true
-seconds=$(lab evidence --json | jq -s 'map(select(.kind == "fault" and .phase == "begin"))[0].ms as $off
+seconds=$(lab evidence --json | jq -s 'map(select(.kind == "fault" and .phase == "begin"))[-1].ms as $off
   | (map(select(.kind == "node" and .ready != "True" and .ms > $off))[0].ms - $off) / 1000 | round')
 lab answer noticed "$seconds s" || true
