@@ -108,6 +108,4 @@ retry 3 kubectl -n kube-system rollout status deployment/coredns --timeout=40s
 retry 5 kubectl -n kube-system wait pods --all --for=condition=Ready --timeout=30s
 
 retry 20 lab start
-# The test is nearly over when the sixth machine has its power back.
-end=$((SECONDS + 200))
-until lab evidence --kind fault --json | jq -se 'map(select(.phase == "end")) | length >= 6' >/dev/null || ((SECONDS > end)); do sleep 3; done
+while [[ $(lab check survives || true) = *still-testing* ]]; do sleep 5; done

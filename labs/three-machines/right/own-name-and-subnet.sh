@@ -63,6 +63,4 @@ done
 retry 5 kubectl -n kube-system wait pods --all --for=condition=Ready --timeout=30s
 
 retry 20 lab start
-# The test is nearly over when the third machine has its power back.
-end=$((SECONDS + 200))
-until lab evidence --kind fault --json | jq -se 'map(select(.phase == "end")) | length >= 3' >/dev/null || ((SECONDS > end)); do sleep 3; done
+while [[ $(lab check survives || true) = *still-testing* ]]; do sleep 5; done
